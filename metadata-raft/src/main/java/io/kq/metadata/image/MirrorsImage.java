@@ -6,6 +6,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.mirror.MirrorFact;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,10 @@ public record MirrorsImage(
 
     public Optional<String> note(String mirror, MirrorNote.Kind kind, String key) {
         return Optional.ofNullable(notes.get(path(mirror, kind, key))).map(MirrorNote::value);
+    }
+
+    public <V> Optional<V> note(String mirror, MirrorNotes.Key<V> key) {
+        return note(mirror, key.kind(), key.text()).map(key::parse);
     }
 
     /** The keys of a mirror's notes of one kind. */

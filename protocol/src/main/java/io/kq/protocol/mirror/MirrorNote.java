@@ -1,7 +1,8 @@
 package io.kq.protocol.mirror;
 
 /**
- * Something that a mirror must remember across controllers.
+ * Something that a mirror must remember across controllers. {@link MirrorNotes} defines the keys
+ * and values.
  *
  * @param value empty removes the note
  */

@@ -7,6 +7,7 @@ import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +22,7 @@ record Fence(Job job) {
     void add(List<TopicImage> topics) {
         List<String> fenced = requirePossible(topics);
         if (!fenced.isEmpty()) {
-            job.target().note(MirrorNote.Kind.FENCE, fenced);
+            job.target().note(fenced.stream().map(MirrorNotes::fence).toList());
             job.source().admin().fence(fenced);
         }
     }
@@ -76,6 +77,6 @@ record Fence(Job job) {
         if (!fenced.isEmpty()) {
             job.source().admin().removeFence(fenced);
         }
-        job.target().forget(MirrorNote.Kind.FENCE, topics);
+        job.target().forget(topics.stream().map(MirrorNotes::fence).toList());
     }
 }

@@ -6,6 +6,7 @@ import io.kq.mirror.local.LocalRegistry;
 import io.kq.mirror.sync.Target;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.RegistryMode;
 import io.kq.protocol.schema.SchemaDefinition;
@@ -13,7 +14,6 @@ import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.protocol.schema.SubjectConfigChange;
 import io.kq.protocol.schema.SubjectVersion;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,26 +26,21 @@ record ImportMode(Target target) {
     /** A former standby's ids start up to twice as many above those that both clusters know. */
     private static final int IDS_SKIPPED_AFTER_REVERSE = 3 * IDS_SKIPPED;
 
-    private static final String IMPORTING = "mode";
-    private static final String WAS_EMPTY = "empty";
-    private static final String REVERSED = "reversed";
-    private static final String SHARED = "shared";
-
     private static final String PLACEHOLDER_SUBJECT = "__kq_skipped_ids";
     private static final SchemaDefinition PLACEHOLDER =
             SchemaDefinition.of(SchemaType.AVRO, "\"null\"");
 
     void enter(boolean reverse) {
         RegistryState state = target.local().registry().state();
-        if (!notes().contains(IMPORTING)) {
+        if (!target.has(MirrorNotes.REGISTRY_IMPORTING)) {
             target.note(
-                    MirrorNote.Kind.REGISTRY,
                     state.highestIdInUse() == 0
-                            ? List.of(IMPORTING, WAS_EMPTY)
-                            : List.of(IMPORTING));
+                            ? List.of(
+                                    MirrorNotes.REGISTRY_IMPORTING, MirrorNotes.REGISTRY_WAS_EMPTY)
+                            : List.of(MirrorNotes.REGISTRY_IMPORTING));
         }
         if (reverse) {
-            target.note(MirrorNote.Kind.REGISTRY, List.of(REVERSED));
+            target.note(List.of(MirrorNotes.REGISTRY_REVERSED));
         }
         if (!state.config(SubjectConfig.GLOBAL)
                 .own()
@@ -66,8 +61,9 @@ record ImportMode(Target target) {
     /** Whether a subject here is the source's, and not another one with the same name. */
     boolean ownsSubjects() {
         return isAlone()
-                && !notes().contains(SHARED)
-                && !Collections.disjoint(notes(), Set.of(WAS_EMPTY, REVERSED));
+                && !target.has(MirrorNotes.REGISTRY_SHARED)
+                && (target.has(MirrorNotes.REGISTRY_WAS_EMPTY)
+                        || target.has(MirrorNotes.REGISTRY_REVERSED));
     }
 
     /** Lets the registry assign ids again, unless another mirror still imports. */
@@ -102,7 +98,7 @@ record ImportMode(Target target) {
                                                 && !other.sourceClusterId().equals(source))
                         .map(MirrorLink::name)
                         .filter(name -> !mirrors.noted(name, MirrorNote.Kind.REGISTRY).isEmpty())
-                        .map(name -> MirrorNote.flag(name, MirrorNote.Kind.REGISTRY, SHARED))
+                        .map(name -> MirrorNotes.REGISTRY_SHARED.note(name, true))
                         .toList());
     }
 
@@ -116,7 +112,9 @@ record ImportMode(Target target) {
         LocalRegistry registry = target.local().registry();
         int highest = registry.state().highestId();
         long gap =
-                (notes().contains(REVERSED) ? IDS_SKIPPED_AFTER_REVERSE : IDS_SKIPPED)
+                (target.has(MirrorNotes.REGISTRY_REVERSED)
+                                ? IDS_SKIPPED_AFTER_REVERSE
+                                : IDS_SKIPPED)
                         + target.link().salt() % IDS_SKIPPED;
         int id = highest + (int) Math.min(gap, (Integer.MAX_VALUE - highest) / 2);
         if (id > highest) {

@@ -5,6 +5,7 @@ import io.kq.mirror.local.LocalRegistry;
 import io.kq.mirror.sync.Target;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.mirror.MirrorNote.Kind;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.schema.NewSchema;
 import io.kq.protocol.schema.RegistryMode;
 import io.kq.protocol.schema.RegistryRecord.VersionRecord;
@@ -23,7 +24,6 @@ import java.util.Optional;
  * Each gets a subject of its own, because applications may have used its version number here since.
  */
 public record LateSchemas(Target target) {
-    private static final List<String> KEY = List.of("registry");
 
     /** Only until the cutover has ended the registry's IMPORT mode. */
     public boolean canBeCopied() {
@@ -35,17 +35,17 @@ public record LateSchemas(Target target) {
     /** Must follow the last copied record. */
     public void expect() {
         if (canBeCopied()) {
-            target.note(Kind.LATE_SCHEMAS, KEY);
+            target.note(List.of(MirrorNotes.LATE_SCHEMAS));
         }
     }
 
     public boolean areExpected() {
-        return !target.noted(Kind.LATE_SCHEMAS).isEmpty();
+        return target.has(MirrorNotes.LATE_SCHEMAS);
     }
 
     public void stopExpecting() {
         if (areExpected()) {
-            target.forget(Kind.LATE_SCHEMAS, KEY);
+            target.forget(List.of(MirrorNotes.LATE_SCHEMAS));
         }
     }
 

@@ -18,6 +18,7 @@ import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.quota.QuotaEntity;
 import java.util.Collection;
@@ -102,7 +103,6 @@ record AccessSync(Round round, Takeover takeover) {
     private OwnedEntries<AclBinding, Boolean> entries(
             Collection<AclBinding> source, Predicate<AclBinding> types) {
         Set<AclBinding> local = round.target().image().acls().bindings();
-        Set<String> owned = round.target().noted(MirrorNote.Kind.ACL);
         Predicate<AclBinding> onlyForKeptTopics = onlyForKeptTopics();
         Predicate<AclBinding> selected =
                 selection()
@@ -110,12 +110,14 @@ record AccessSync(Round round, Takeover takeover) {
                         .and(acl -> !local.contains(acl) || !onlyForKeptTopics.test(acl));
         // Narrower filters do not revoke what the source still allows.
         Predicate<AclBinding> wanted =
-                acl -> (local.contains(acl) && owned.contains(name(acl))) || selected.test(acl);
+                acl ->
+                        (local.contains(acl) && round.target().has(MirrorNotes.acl(acl)))
+                                || selected.test(acl);
         return new OwnedEntries<>(
                 round,
-                MirrorNote.Kind.ACL,
                 present(source.stream().filter(types.and(wanted))),
                 present(local.stream().filter(types)),
+                MirrorNotes::acl,
                 AccessSync::name,
                 this::write);
     }
@@ -197,9 +199,9 @@ record AccessSync(Round round, Takeover takeover) {
     private boolean memberships(List<UserMembership> source) {
         return new OwnedEntries<UserMembership, Boolean>(
                         round,
-                        MirrorNote.Kind.ACL,
                         present(source.stream()),
                         present(round.target().image().acls().groups().memberships().stream()),
+                        MirrorNotes::membership,
                         one ->
                                 "The membership of user '"
                                         + one.user()
@@ -221,7 +223,7 @@ record AccessSync(Round round, Takeover takeover) {
     /** Lets the sync delete the fence that the other cluster's promotion has left on a topic. */
     static void adoptFence(Target target, String topic) {
         if (target.image().acls().bindings().contains(SourceAcls.fence(topic))) {
-            target.note(MirrorNote.Kind.ACL, List.of(name(SourceAcls.fence(topic))));
+            target.note(List.of(MirrorNotes.acl(SourceAcls.fence(topic))));
         }
     }
 
@@ -276,9 +278,9 @@ record AccessSync(Round round, Takeover takeover) {
                 byKey(round.source().admin().quotas(round.report()::warn).stream());
         new OwnedEntries<QuotaKey, Double>(
                         round,
-                        MirrorNote.Kind.QUOTA,
                         source,
                         byKey(round.target().image().quotas().quotas()),
+                        key -> MirrorNotes.quota(key.entity(), key.name()),
                         key -> "The quota " + key.name() + " of " + key.entity(),
                         (key, value) ->
                                 round.target()

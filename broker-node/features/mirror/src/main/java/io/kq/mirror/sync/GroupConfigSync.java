@@ -11,7 +11,7 @@ import io.kq.mirror.source.SourceAdmin;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclClient;
 import io.kq.protocol.acl.Principal;
-import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -56,9 +56,9 @@ record GroupConfigSync(Round round, Takeover takeover) {
                 });
         new OwnedEntries<>(
                         round,
-                        MirrorNote.Kind.GROUP_CONFIG,
                         source,
                         local,
+                        key -> MirrorNotes.groupConfig(key.group(), key.name()),
                         key -> "The config " + key.name() + " of group '" + key.group() + "'",
                         this::write)
                 .sync(key -> takeover.covers(source.containsKey(key)));

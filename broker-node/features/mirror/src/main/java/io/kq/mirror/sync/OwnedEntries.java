@@ -1,7 +1,7 @@
 package io.kq.mirror.sync;
 
 import io.kq.protocol.mirror.MirrorLink;
-import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +17,15 @@ import java.util.stream.Stream;
  * only those that it has noted: the ones that it has created, found equal to the source's, or taken
  * over in a reverse.
  *
- * @param name starts a sentence about an entry, and is the key of its note
+ * @param note the flag that marks an entry as following the source
+ * @param name starts a sentence about an entry
  * @param write an empty value deletes the entry
  */
 record OwnedEntries<K, V>(
         Round round,
-        MirrorNote.Kind kind,
         Map<K, V> source,
         Map<K, V> local,
+        Function<K, MirrorNotes.Key<Boolean>> note,
         Function<K, String> name,
         BiConsumer<K, Optional<V>> write) {
 
@@ -44,16 +45,16 @@ record OwnedEntries<K, V>(
 
     /** Notes the entries that follow the source from now on, although they are older. */
     void adopt(Predicate<K> takenOver) {
-        List<String> adopted = new ArrayList<>();
+        List<MirrorNotes.Key<Boolean>> adopted = new ArrayList<>();
         local.forEach(
                 (key, value) -> {
                     if (isOwned(key)) {
                         return;
                     }
                     if (value.equals(source.get(key))) {
-                        adopted.add(name.apply(key));
+                        adopted.add(note.apply(key));
                     } else if (takenOver.test(key) && !isShared(key)) {
-                        adopted.add(name.apply(key));
+                        adopted.add(note.apply(key));
                         round.report()
                                 .warn(
                                         name.apply(key)
@@ -64,7 +65,7 @@ record OwnedEntries<K, V>(
                     }
                 });
         if (round.mode() == Round.Mode.APPLY) {
-            round.target().note(kind, adopted);
+            round.target().note(adopted);
         }
     }
 
@@ -83,7 +84,7 @@ record OwnedEntries<K, V>(
                     }
                 });
         if (round.mode() == Round.Mode.APPLY) {
-            round.target().note(kind, due.stream().map(name).toList());
+            round.target().note(due.stream().map(note).toList());
         }
         boolean all = true;
         for (K key : due) {
@@ -110,7 +111,7 @@ record OwnedEntries<K, V>(
         if (!isShared(key)) {
             write.accept(key, Optional.empty());
         }
-        round.target().forget(kind, List.of(name.apply(key)));
+        round.target().forget(List.of(note.apply(key)));
     }
 
     private boolean isOwned(K key) {
@@ -129,10 +130,6 @@ record OwnedEntries<K, V>(
     }
 
     private boolean isNotedBy(MirrorLink link, K key) {
-        return round.target()
-                .image()
-                .mirrors()
-                .note(link.name(), kind, name.apply(key))
-                .isPresent();
+        return round.target().image().mirrors().note(link.name(), note.apply(key)).isPresent();
     }
 }

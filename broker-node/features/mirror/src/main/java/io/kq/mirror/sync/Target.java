@@ -13,9 +13,11 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorPartition;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
@@ -85,6 +87,23 @@ public record Target(
         return local.submit(operation);
     }
 
+    public <V> Optional<V> read(MirrorNotes.Key<V> key) {
+        return image().mirrors().note(mirror, key);
+    }
+
+    public boolean has(MirrorNotes.Key<?> key) {
+        return read(key).isPresent();
+    }
+
+    public void note(Collection<MirrorNotes.Key<Boolean>> flags) {
+        put(flags.stream().map(flag -> flag.note(mirror, true)).toList());
+    }
+
+    public void forget(Collection<? extends MirrorNotes.Key<?>> keys) {
+        put(keys.stream().map(key -> key.removal(mirror)).toList());
+    }
+
+    /** The stored keys of one kind. */
     public Set<String> noted(MirrorNote.Kind kind) {
         return new TreeSet<>(image().mirrors().noted(mirror, kind));
     }

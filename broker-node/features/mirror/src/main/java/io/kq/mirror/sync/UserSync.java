@@ -6,7 +6,7 @@ import io.kq.mirror.source.SourceException;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.backup.ClusterBackup;
-import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.LinkedHashMap;
@@ -22,7 +22,16 @@ import java.util.stream.Stream;
  */
 record UserSync(Round round, Takeover takeover) {
 
-    private record Login(String user, ScramMechanism mechanism) {}
+    private record Login(String user, ScramMechanism mechanism) {
+        MirrorNotes.Key<Boolean> credentialNote() {
+            return MirrorNotes.credential(user, mechanism);
+        }
+
+        /** Unlike the credential's note, it does not let the mirror replace the password. */
+        MirrorNotes.Key<Boolean> mechanismNote() {
+            return MirrorNotes.mechanism(user, mechanism);
+        }
+    }
 
     void sync() {
         round.reads().exported().ifPresentOrElse(this::copy, this::followNames);
@@ -51,11 +60,11 @@ record UserSync(Round round, Takeover takeover) {
         OwnedEntries<String, Boolean> users =
                 new OwnedEntries<>(
                         round,
-                        MirrorNote.Kind.USER,
                         OwnedEntries.present(source.keySet().stream()),
                         OwnedEntries.present(
                                 local.byName().keySet().stream()
                                         .filter(user -> !superUsers.contains(user))),
+                        MirrorNotes::user,
                         user -> "User '" + user + "'",
                         (user, absent) -> delete(user));
         // Nothing is taken over: a user whom the source never listed may log in there in another
@@ -82,18 +91,13 @@ record UserSync(Round round, Takeover takeover) {
         OwnedEntries<Login, Boolean> logins =
                 new OwnedEntries<>(
                         round,
-                        MirrorNote.Kind.USER,
                         there,
                         here,
-                        UserSync::mechanismName,
+                        Login::mechanismNote,
+                        UserSync::name,
                         (login, absent) -> write(login, Optional.empty()));
         logins.adopt(login -> false);
         logins.prune(login -> true);
-    }
-
-    /** Not {@link #name}, whose note would let the mirror replace the password. */
-    private static String mechanismName(Login login) {
-        return "The mechanism " + login.mechanism().saslName() + " of user '" + login.user() + "'";
     }
 
     private void delete(String user) {
@@ -105,9 +109,8 @@ record UserSync(Round round, Takeover takeover) {
                 .forEach(mechanism -> write(new Login(user, mechanism), Optional.empty()));
         round.target()
                 .forget(
-                        MirrorNote.Kind.USER,
                         Stream.of(ScramMechanism.values())
-                                .map(mechanism -> mechanismName(new Login(user, mechanism)))
+                                .map(mechanism -> MirrorNotes.mechanism(user, mechanism))
                                 .toList());
     }
 
@@ -150,16 +153,15 @@ record UserSync(Round round, Takeover takeover) {
         Set<String> superUsers = superUsers();
         OwnedEntries<Login, ScramCredential> logins =
                 new OwnedEntries<>(
-                        round, MirrorNote.Kind.USER, source, local, UserSync::name, this::write);
+                        round, source, local, Login::credentialNote, UserSync::name, this::write);
         logins.adopt(
                 login ->
                         !superUsers.contains(login.user())
                                 && takeover.covers(sourceUsers.contains(login.user())));
         // One user must not end up with this cluster's password and the source's.
-        Set<String> owned = round.target().noted(MirrorNote.Kind.USER);
         Set<String> ownUsers =
                 local.keySet().stream()
-                        .filter(login -> !owned.contains(name(login)))
+                        .filter(login -> !round.target().has(login.credentialNote()))
                         .map(Login::user)
                         .collect(Collectors.toSet());
         logins.copy(login -> !ownUsers.contains(login.user()) || local.containsKey(login));

@@ -1,0 +1,209 @@
+package io.kq.protocol.mirror;
+
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.UserMembership;
+import io.kq.protocol.mirror.MirrorNote.Kind;
+import io.kq.protocol.quota.QuotaEntity;
+import io.kq.protocol.scram.ScramMechanism;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * The stored keys and values of {@linkplain MirrorNote notes}.
+ *
+ * <p>Released versions have written these texts to the metadata and to backups, so none may change.
+ * A changed key would orphan its note: a mirror would, for example, no longer delete an ACL that
+ * the source revokes. Some keys read like sentences, but messages must not be built from them.
+ */
+public final class MirrorNotes {
+
+    /** The name of a note whose value has the type {@code V}. */
+    public record Key<V>(Kind kind, String text, Format<V> format) {
+        public MirrorNote note(String mirror, V value) {
+            return new MirrorNote(mirror, kind, text, format.write().apply(value));
+        }
+
+        public MirrorNote removal(String mirror) {
+            return MirrorNote.removal(mirror, kind, text);
+        }
+
+        public V parse(String value) {
+            return format.read().apply(value);
+        }
+    }
+
+    /** How a value is stored. The empty text is reserved for removals. */
+    public record Format<V>(Function<V, String> write, Function<String, V> read) {}
+
+    /** What a partition lacked at its failover. */
+    public record Loss(long sourceEndOffset, long lagMillis, String detail) {}
+
+    private static final int LOSS_LENGTH_MAX = 1_000;
+
+    private static final Format<Boolean> FLAG = new Format<>(set -> set ? "true" : "", any -> true);
+    private static final Format<String> TEXT = new Format<>(text -> text, text -> text);
+    private static final Format<Long> NUMBER = new Format<>(String::valueOf, Long::valueOf);
+    private static final Format<Loss> LOSS =
+            new Format<>(MirrorNotes::formatLoss, MirrorNotes::parseLoss);
+    private static final Format<List<String>> LIST =
+            new Format<>(values -> String.join(";", values), text -> List.of(text.split(";", -1)));
+
+    /** The mirror has put the schema registry in IMPORT mode. */
+    public static final Key<Boolean> REGISTRY_IMPORTING = flag(Kind.REGISTRY, "mode");
+
+    /** The registry had no schemas before that. */
+    public static final Key<Boolean> REGISTRY_WAS_EMPTY = flag(Kind.REGISTRY, "empty");
+
+    /** A reverse has handed the registry's subjects to the source. */
+    public static final Key<Boolean> REGISTRY_REVERSED = flag(Kind.REGISTRY, "reversed");
+
+    /** The registry also has the versions of another source. */
+    public static final Key<Boolean> REGISTRY_SHARED = flag(Kind.REGISTRY, "shared");
+
+    /** The source's registry has not been read since a failover. */
+    public static final Key<Boolean> LATE_SCHEMAS = flag(Kind.LATE_SCHEMAS, "registry");
+
+    private MirrorNotes() {}
+
+    /** The ACL follows the source. */
+    public static Key<Boolean> acl(AclBinding acl) {
+        return flag(
+                Kind.ACL,
+                String.format(
+                        Locale.ROOT,
+                        "The ACL %s %s:%s %s on %s %s '%s' from %s",
+                        acl.permission().name(),
+                        acl.principal().type(),
+                        acl.principal().name(),
+                        acl.operation().name(),
+                        acl.pattern().name(),
+                        acl.type().name(),
+                        acl.name(),
+                        acl.host()));
+    }
+
+    /** The membership follows the source. */
+    public static Key<Boolean> membership(UserMembership one) {
+        return flag(
+                Kind.ACL,
+                "The membership of user '" + one.user() + "' in group '" + one.group() + "'");
+    }
+
+    /** The quota follows the source. */
+    public static Key<Boolean> quota(QuotaEntity entity, String name) {
+        String user = entity.user().map(one -> quotaPart("user-principal", one)).orElse("");
+        String client = entity.clientId().map(one -> quotaPart("client-id", one)).orElse("");
+        String separator = user.isEmpty() || client.isEmpty() ? "" : ", ";
+        return flag(Kind.QUOTA, "The quota " + name + " of " + user + separator + client);
+    }
+
+    /** The group's config follows the source. */
+    public static Key<Boolean> groupConfig(String group, String name) {
+        return flag(Kind.GROUP_CONFIG, "The config " + name + " of group '" + group + "'");
+    }
+
+    /** The user is deleted with the source's. Its passwords are not copied. */
+    public static Key<Boolean> user(String user) {
+        return flag(Kind.USER, "User '" + user + "'");
+    }
+
+    /** The credential is deleted with the source's. Its password is not copied. */
+    public static Key<Boolean> mechanism(String user, ScramMechanism mechanism) {
+        return flag(Kind.USER, "The mechanism " + mechanism.saslName() + " of user '" + user + "'");
+    }
+
+    /** The credential follows the source, including its password. */
+    public static Key<Boolean> credential(String user, ScramMechanism mechanism) {
+        return flag(
+                Kind.USER, "The " + mechanism.saslName() + " credential of user '" + user + "'");
+    }
+
+    /** A promotion has fenced the topic on the source. */
+    public static Key<Boolean> fence(String topic) {
+        return flag(Kind.FENCE, topic);
+    }
+
+    /** A topic of this name has had its cutover. */
+    public static Key<Boolean> cutover(String topic) {
+        return flag(Kind.CUTOVER, topic);
+    }
+
+    /** The source's topic has partitions without a copy. */
+    public static Key<Boolean> uncopied(String topic) {
+        return flag(Kind.UNCOPIED, topic);
+    }
+
+    /** A difference that the last comparison found. Each comparison replaces all of them. */
+    public static Key<Boolean> deviation(String description) {
+        return flag(Kind.DEVIATION, description);
+    }
+
+    /** The copy has matched the source's log. */
+    public static Key<Boolean> matched(TopicIdPartition partition) {
+        return flag(Kind.MATCHED, text(partition));
+    }
+
+    /** Why the partition is stopped. */
+    public static Key<String> stop(TopicIdPartition partition) {
+        return new Key<>(Kind.STOP, text(partition), TEXT);
+    }
+
+    /** Which records the source deleted before they were copied. */
+    public static Key<String> gap(TopicPartition partition) {
+        return new Key<>(Kind.GAP, text(partition), TEXT);
+    }
+
+    public static Key<Loss> loss(TopicPartition partition) {
+        return new Key<>(Kind.LOSS, text(partition), LOSS);
+    }
+
+    /** The offset below which the copy may be compacted. */
+    public static Key<Long> compactable(TopicIdPartition partition) {
+        return new Key<>(Kind.COMPACTABLE, text(partition), NUMBER);
+    }
+
+    /** The source's last value of a retention config. */
+    public static Key<Long> retention(String topic, String config) {
+        return new Key<>(Kind.RETENTION, topic + " " + config, NUMBER);
+    }
+
+    /** The values of the cleanup configs under which a read-only copy is not cleaned. */
+    public static Key<List<String>> standbyHold(UUID topicId) {
+        return new Key<>(Kind.STANDBY_HOLD, topicId.toString(), LIST);
+    }
+
+    /** The same for a topic that has failed over. */
+    public static Key<List<String>> failoverHold(UUID topicId) {
+        return new Key<>(Kind.FAILOVER_HOLD, topicId.toString(), LIST);
+    }
+
+    private static Key<Boolean> flag(Kind kind, String text) {
+        return new Key<>(kind, text, FLAG);
+    }
+
+    private static String text(TopicIdPartition partition) {
+        return partition.topicId() + "-" + partition.partition();
+    }
+
+    private static String text(TopicPartition partition) {
+        return partition.topic() + "-" + partition.partition();
+    }
+
+    private static String quotaPart(String part, String name) {
+        return name.equals(QuotaEntity.DEFAULT) ? "the default " + part : part + " '" + name + "'";
+    }
+
+    private static String formatLoss(Loss loss) {
+        String value = loss.sourceEndOffset() + " " + loss.lagMillis() + " " + loss.detail();
+        return value.substring(0, Math.min(value.length(), LOSS_LENGTH_MAX));
+    }
+
+    private static Loss parseLoss(String value) {
+        String[] fields = value.split(" ", 3);
+        return new Loss(Long.parseLong(fields[0]), Long.parseLong(fields[1]), fields[2]);
+    }
+}
