@@ -138,6 +138,16 @@ final class LogProducers {
                                 : Optional.of(known.snapshot(contents.tail().endOffset())));
     }
 
+    /** {@link ProducerTable#inheritBefore} */
+    void inheritBefore(long offset) {
+        lock.lock();
+        try {
+            table.inheritBefore(offset);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /** Forgets silent producers. */
     void expire(long nowMillis, Duration expiry) {
         lock.lock();

@@ -22,6 +22,12 @@ public interface LogTiering {
      */
     void beginAt(ProducerSnapshot producers);
 
+    /**
+     * Makes no append a duplicate of a batch before an offset, because those were sent to another
+     * topic. It holds until the log is truncated or restarted, so each new leader calls it.
+     */
+    void inheritBefore(long offset);
+
     /** Whether a compaction pass has covered offsets that the log still has. Never blocks. */
     boolean hasCompactedRecords();
 

@@ -162,6 +162,11 @@ final class ReplicaTiering implements LogTiering {
     }
 
     @Override
+    public void inheritBefore(long offset) {
+        producers.inheritBefore(offset);
+    }
+
+    @Override
     public boolean hasCompactedRecords() {
         return contents.compactedTo() > contents.logStartOffset();
     }

@@ -52,6 +52,11 @@ public record ProducerState(
         return lastMarker == null ? NO_COORDINATOR_EPOCH : lastMarker.coordinatorEpoch();
     }
 
+    /** Whether its last batch, or without one its last marker, is before an offset. */
+    boolean wroteOnlyBefore(long offset) {
+        return (lastBatches.isEmpty() ? lastOffset() : last().baseOffset()) < offset;
+    }
+
     private SequencedBatch last() {
         return lastBatches.get(lastBatches.size() - 1);
     }

@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
  * producer expired, or the records that would tell were deleted before a snapshot told it) any
  * first sequence is taken, as Kafka does since KIP-360. The same holds for a producer that is
  * {@linkplain AppendOrigin.Continuing continuing} from another log.
+ *
+ * <p>A batch is a duplicate only of one that was sent to this topic. A restored topic starts with
+ * <em>inherited</em> batches, after which a client may continue its sequence, skip ahead or start
+ * at 0. Until its first batch here, such a producer counts as unknown.
  */
 public final class ProducerTable {
     /** Marks an OUT_OF_ORDER_SEQUENCE error for a producer of which the log has no batch. */
@@ -46,6 +50,9 @@ public final class ProducerTable {
     /** The time of the last append. */
     private long appendedMillis;
 
+    /** The batches before this offset are inherited. Not in snapshots: the metadata has it. */
+    private long inheritedEndOffset;
+
     /** The state in a snapshot. */
     public static ProducerTable from(ProducerSnapshot snapshot) {
         ProducerTable table = new ProducerTable();
@@ -59,6 +66,11 @@ public final class ProducerTable {
         return table;
     }
 
+    /** Judges from now on as if the batches before an offset had been sent to another topic. */
+    public void inheritBefore(long offset) {
+        inheritedEndOffset = offset;
+    }
+
     /**
      * Judges a client's batch against what its producer sent before.
      *
@@ -68,12 +80,12 @@ public final class ProducerTable {
     public Optional<SequencedBatch> judge(RecordBatchHeader header, AppendOrigin origin) {
         return origin instanceof AppendOrigin.Continuing continuing
                 ? judge(header, continuing.producer(), true)
-                : judge(header, origin, forgetful);
+                : judge(header, origin, false);
     }
 
     private Optional<SequencedBatch> judge(
-            RecordBatchHeader header, AppendOrigin origin, boolean anyFirstSequence) {
-        Optional<SequencedBatch> repeated = judgeSequence(header, anyFirstSequence);
+            RecordBatchHeader header, AppendOrigin origin, boolean continuing) {
+        Optional<SequencedBatch> repeated = judgeSequence(header, continuing);
         if (repeated.isEmpty() && (ledger != null || header.isTransactional())) {
             TransactionRules rules = rulesFor(header.producerId());
             rules.check(header, origin);
@@ -141,23 +153,28 @@ public final class ProducerTable {
     }
 
     private TransactionRules rulesFor(long producerId) {
-        return new TransactionRules(producers.get(producerId), isOpen(producerId));
+        ProducerState known = producers.get(producerId);
+        return new TransactionRules(
+                known,
+                isOpen(producerId),
+                known != null && known.wroteOnlyBefore(inheritedEndOffset));
     }
 
     private boolean isOpen(long producerId) {
         return ledger != null && ledger.isOpen(producerId);
     }
 
-    private Optional<SequencedBatch> judgeSequence(
-            RecordBatchHeader header, boolean anyFirstSequence) {
+    private Optional<SequencedBatch> judgeSequence(RecordBatchHeader header, boolean continuing) {
         if (!header.isIdempotent()) {
             return Optional.empty();
         }
         ProducerState known = producers.get(header.producerId());
         if (known == null) {
-            return judgeFirst(header, anyFirstSequence);
+            return judgeFirst(header, continuing || forgetful);
         }
-        if (header.producerEpoch() < known.epoch()) {
+        boolean inherited = known.wroteOnlyBefore(inheritedEndOffset);
+        // Only a coordinator's epochs hold across topics: others can lag in a single partition.
+        if (header.producerEpoch() < known.epoch() && (!inherited || header.isTransactional())) {
             throw new RejectedException(
                     ErrorCode.FENCED_PRODUCER_EPOCH,
                     "producer "
@@ -167,13 +184,16 @@ public final class ProducerTable {
                             + " was replaced by epoch "
                             + known.epoch());
         }
+        if (inherited) {
+            return judgeFirst(header, continuing);
+        }
         if (header.producerEpoch() > known.epoch()) {
             requireFirst(header, header.baseSequence() == 0, "sequence 0 for a new epoch");
             return Optional.empty();
         }
         // Only a marker is known, and batches before it may have been forgotten.
         return known.lastBatches().isEmpty()
-                ? judgeFirst(header, anyFirstSequence)
+                ? judgeFirst(header, continuing || forgetful)
                 : judgeNext(header, known);
     }
 
@@ -194,14 +214,14 @@ public final class ProducerTable {
                         && next.baseSequence() == Sequence.after(last.lastSequence()));
     }
 
-    private static Optional<SequencedBatch> judgeNext(
-            RecordBatchHeader header, ProducerState known) {
+    private Optional<SequencedBatch> judgeNext(RecordBatchHeader header, ProducerState known) {
         int expected = Sequence.after(known.lastSequence());
         if (header.baseSequence() == expected) {
             return Optional.empty();
         }
         for (SequencedBatch batch : known.lastBatches()) {
-            if (batch.baseSequence() == header.baseSequence()
+            if (batch.baseOffset() >= inheritedEndOffset
+                    && batch.baseSequence() == header.baseSequence()
                     && batch.lastSequence() == header.lastSequence()) {
                 return Optional.of(batch);
             }

@@ -13,12 +13,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param known null: the producer is unknown
  * @param open whether its transaction is open in this log
+ * @param inherited whether it has written only to the topic that this one was restored from
  */
-record TransactionRules(@Nullable ProducerState known, boolean open) {
+record TransactionRules(@Nullable ProducerState known, boolean open, boolean inherited) {
 
-    /** Whether a transactional batch adds to the transaction that is open. */
+    /**
+     * Whether a transactional batch adds to the transaction that is open. An inherited one has
+     * ended, and only waits for its marker from the remote tier.
+     */
     boolean continues(RecordBatchHeader header) {
-        return open && known != null && known.epoch() == header.producerEpoch();
+        return open && !inherited && known != null && known.epoch() == header.producerEpoch();
     }
 
     /**
@@ -71,7 +75,7 @@ record TransactionRules(@Nullable ProducerState known, boolean open) {
                     ErrorCode.NOT_ENOUGH_REPLICAS,
                     "this leader needs a new confirmation for producer " + header.producerId());
         }
-        boolean isFirst = known == null || known.lastBatches().isEmpty();
+        boolean isFirst = known == null || inherited || known.lastBatches().isEmpty();
         if (isFirst && header.baseSequence() > enlisted.firstSequenceMax()) {
             throw ProducerTable.outOfOrder(header, "sequence " + enlisted.firstSequenceMax());
         }

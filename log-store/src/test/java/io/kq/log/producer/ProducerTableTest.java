@@ -39,6 +39,44 @@ class ProducerTableTest {
     }
 
     @Test
+    void aBatchIsNoDuplicateOfAnInheritedOne() {
+        append(0, 0, 1);
+        append(0, 1, 1);
+        append(0, 2, 1);
+        table.inheritBefore(end);
+
+        append(0, 0, 1);
+
+        assertThat(judge(0, 0, 1)).map(SequencedBatch::baseOffset).hasValue(3L);
+        refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, 0, 2, 1);
+        append(0, 1, 1);
+        append(0, 2, 1);
+    }
+
+    @Test
+    void anInheritedProducerMayContinueAnywhereButCannotOvertakeItself() {
+        table.mayHaveForgotten();
+        append(1, 0, 1);
+        append(1, 1, 1);
+        table.inheritBefore(end);
+
+        AppendOrigin continuing = new AppendOrigin.Continuing(AppendOrigin.PRODUCER);
+        for (int epoch = 0; epoch <= 2; epoch++) {
+            assertThat(judge(epoch, 0, 1)).isEmpty();
+            for (int sequence : new int[] {1, 2, 50}) {
+                RecordBatchHeader header = header(epoch, sequence, 1);
+                assertThatThrownBy(() -> table.judge(header))
+                        .isInstanceOfSatisfying(
+                                RejectedException.class,
+                                e ->
+                                        assertThat(e.metadata())
+                                                .containsKey(ProducerTable.FIRST_BATCH));
+                assertThat(table.judge(header, continuing)).isEmpty();
+            }
+        }
+    }
+
+    @Test
     void aGapIsRefused() {
         append(0, 0, 2);
         refused(ErrorCode.OUT_OF_ORDER_SEQUENCE, 0, 3, 1);

@@ -73,6 +73,32 @@ class TransactionRulesTest {
     }
 
     @Test
+    void aNewTransactionWaitsForTheMarkerOfAnInheritedOne() {
+        write(PRODUCER, 1, 0, 0);
+        table.inheritBefore(end);
+
+        assertThat(table.needsEnlisting(header(PRODUCER, TRANSACTIONAL, 0, 0))).isTrue();
+        assertRejected(ErrorCode.NOT_ENOUGH_REPLICAS, () -> write(PRODUCER, 2, 0, 0));
+
+        assertThat(mark(PRODUCER, 1, 0, new AppendOrigin.Tier(end))).isTrue();
+        write(PRODUCER, 2, 0, 0);
+        assertThat(table.openTransactions()).containsEntry(PRODUCER, 2L);
+    }
+
+    @Test
+    void aTransactionWhoseFirstBatchesWereInheritedCannotContinue() {
+        write(PRODUCER, 1, 4, 0);
+        mark(PRODUCER, 0, 4, AppendOrigin.OPERATOR);
+        table.inheritBefore(end);
+
+        AppendOrigin origin = new AppendOrigin.Continuing(new Enlisted(1, 0, false));
+        assertRejected(
+                ErrorCode.OUT_OF_ORDER_SEQUENCE,
+                () -> table.judge(header(PRODUCER, TRANSACTIONAL, 4, 1), origin));
+        assertRejected(ErrorCode.FENCED_PRODUCER_EPOCH, () -> write(PRODUCER, 1, 3, 0));
+    }
+
+    @Test
     void onlyTheFirstBatchOfATransactionNeedsTheCoordinator() {
         RecordBatchHeader first = header(PRODUCER, TRANSACTIONAL, 0, 0);
         assertThat(table.needsEnlisting(first)).isTrue();

@@ -134,6 +134,7 @@ final class FromProto {
             case COMPACTION_ENDED -> TierCodec.decode(known(record.getCompactionEnded()));
             case TOPIC_KEPT -> TierCodec.decode(known(record.getTopicKept()));
             case KEPT_TOPIC_REMOVED -> TierCodec.decode(known(record.getKeptTopicRemoved()));
+            case TOPIC_RESTORED -> TierCodec.decode(known(record.getTopicRestored()));
             case MIRROR_LINK, MIRRORED_TOPIC, MIRROR_NOTE -> MirrorRecords.decode(record);
             case NO_OP -> new NoOp();
             case RECORD_NOT_SET ->

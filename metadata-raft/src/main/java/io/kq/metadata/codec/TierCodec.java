@@ -8,6 +8,7 @@ import io.kq.internal.v1.TierPointerRecord;
 import io.kq.internal.v1.TierStoreClaimedRecord;
 import io.kq.internal.v1.TierTombstoneRecord;
 import io.kq.internal.v1.TopicKeptRecord;
+import io.kq.internal.v1.TopicRestoredRecord;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.TierFact;
 import io.kq.protocol.TopicIdPartition;
@@ -106,6 +107,14 @@ public final class TierCodec {
                         FromProto.uuid(record.getTopicId()), optionalId(record.getSuccessorId())));
     }
 
+    static TierChanged decode(TopicRestoredRecord record) {
+        return new TierChanged(
+                new TierFact.Restored(
+                        FromProto.uuid(record.getTopicId()),
+                        record.getLeaderEpoch(),
+                        record.getEndOffsetsList()));
+    }
+
     private static Optional<UUID> optionalId(ByteString id) {
         return id.isEmpty() ? Optional.empty() : Optional.of(FromProto.uuid(id));
     }
@@ -163,6 +172,16 @@ public final class TierCodec {
                             KeptTopicRemovedRecord.newBuilder()
                                     .setTopicId(ToProto.bytes(fact.topicId()))
                                     .setSuccessorId(bytes(fact.successor())));
+        }
+
+        @Override
+        public MetadataRecord.Builder onRestored(TierFact.Restored fact) {
+            return MetadataRecord.newBuilder()
+                    .setTopicRestored(
+                            TopicRestoredRecord.newBuilder()
+                                    .setTopicId(ToProto.bytes(fact.topicId()))
+                                    .setLeaderEpoch(fact.leaderEpoch())
+                                    .addAllEndOffsets(fact.endOffsets()));
         }
 
         @Override

@@ -251,13 +251,20 @@ public final class KeptTopicDecisions {
                                 .records()
                                 .get(0);
         UUID id = newId.orElse(created.topicId());
+        int leaderEpoch = kept.leaderEpoch() + 1;
         Decision<UUID> restored =
                 Decision.of(
                         List.of(
-                                inEpoch(created, id, kept.leaderEpoch() + 1),
+                                inEpoch(created, id, leaderEpoch),
                                 new TierChanged(
                                         new TierFact.KeptRemoved(kept.id(), Optional.of(id)))),
                         id);
+        if (image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6) {
+            Map<TopicIdPartition, TierPointer> pointers =
+                    image.tiers().kept().pointersOf(kept.id());
+            restored =
+                    restored.and(new TierChanged(TierFact.Restored.of(id, leaderEpoch, pointers)));
+        }
         return kept.formerlyCompacted()
                 ? restored.and(new TierChanged(new TierFact.CompactionEnded(id)))
                 : restored;

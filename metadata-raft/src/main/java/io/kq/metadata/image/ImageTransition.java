@@ -446,7 +446,9 @@ public final class ImageTransition {
                             && topics.tierMode(changed.partition().topicId(), brokerConfigs)
                                     == TierMode.NONE)
                     || (fact instanceof TierFact.CompactionEnded ended
-                            && !topics.names().containsKey(ended.topicId()))) {
+                            && !topics.names().containsKey(ended.topicId()))
+                    || (fact instanceof TierFact.Restored restored
+                            && !topics.names().containsKey(restored.topicId()))) {
                 return false;
             }
             tiers = tiers.with(fact);

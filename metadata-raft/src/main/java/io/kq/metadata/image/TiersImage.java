@@ -24,13 +24,15 @@ import org.pcollections.TreePSet;
  * @param claim identifies the cluster's store; empty until it is first used
  * @param formerlyCompacted the ids of topics whose compaction was turned off, or is set only by a
  *     broker's own settings
+ * @param restored by topic id; it outlasts the topic's tier
  */
 public record TiersImage(
         PSortedMap<TopicIdPartition, TierPointer> pointers,
         PSortedSet<TierId> tombstones,
         Optional<UUID> claim,
         PSortedSet<UUID> formerlyCompacted,
-        KeptTopics kept) {
+        KeptTopics kept,
+        PSortedMap<UUID, TierFact.Restored> restored) {
 
     public static final TiersImage EMPTY =
             new TiersImage(
@@ -38,7 +40,8 @@ public record TiersImage(
                     TreePSet.empty(),
                     Optional.empty(),
                     TreePSet.empty(),
-                    KeptTopics.NONE);
+                    KeptTopics.NONE,
+                    TreePMap.empty());
 
     public Optional<TierPointer> pointer(TopicIdPartition partition) {
         return pointers.isEmpty() ? Optional.empty() : Optional.ofNullable(pointers.get(partition));
@@ -114,7 +117,8 @@ public record TiersImage(
                                 changed.present()
                                         ? tombstones.plus(changed.tier())
                                         : tombstones.minus(changed.tier());
-                        return new TiersImage(pointers, left, claim, formerlyCompacted, kept);
+                        return new TiersImage(
+                                pointers, left, claim, formerlyCompacted, kept, restored);
                     }
 
                     @Override
@@ -124,7 +128,8 @@ public record TiersImage(
                                 tombstones,
                                 Optional.of(claim.orElse(claimed.claimId())),
                                 formerlyCompacted,
-                                kept);
+                                kept,
+                                restored);
                     }
 
                     @Override
@@ -134,14 +139,24 @@ public record TiersImage(
                                 tombstones,
                                 claim,
                                 formerlyCompacted.plus(ended.topicId()),
-                                kept);
+                                kept,
+                                restored);
+                    }
+
+                    @Override
+                    public TiersImage onRestored(TierFact.Restored topic) {
+                        return withRestored(restored.plus(topic.topicId(), topic));
                     }
                 });
     }
 
     private TiersImage withPointers(
             PSortedMap<TopicIdPartition, TierPointer> live, KeptTopics deleted) {
-        return new TiersImage(live, tombstones, claim, formerlyCompacted, deleted);
+        return new TiersImage(live, tombstones, claim, formerlyCompacted, deleted, restored);
+    }
+
+    private TiersImage withRestored(PSortedMap<UUID, TierFact.Restored> topics) {
+        return new TiersImage(pointers, tombstones, claim, formerlyCompacted, kept, topics);
     }
 
     private TiersImage keeping(KeptTopic topic) {
@@ -178,14 +193,20 @@ public record TiersImage(
                 tombstones.plus(tier.get()),
                 claim,
                 formerlyCompacted,
-                kept);
+                kept,
+                restored);
     }
 
     /** The same after a topic's deletion. */
     TiersImage withoutTopic(UUID topicId) {
         TiersImage ended = withoutTierOf(topicId);
         return new TiersImage(
-                ended.pointers, ended.tombstones, claim, formerlyCompacted.minus(topicId), kept);
+                ended.pointers,
+                ended.tombstones,
+                claim,
+                formerlyCompacted.minus(topicId),
+                kept,
+                restored.minus(topicId));
     }
 
     /** The records that rebuild it, after those of the topics. */
@@ -199,7 +220,8 @@ public record TiersImage(
                 Stream.concat(
                         tombstones.stream().map(tier -> new TierFact.Tombstone(tier, true)),
                         claim.stream().map(TierFact.StoreClaimed::new));
-        return Stream.concat(Stream.concat(ofTopics, ofStore), kept.toFacts())
+        return Stream.of(ofTopics, restored.values().stream(), ofStore, kept.toFacts())
+                .<TierFact>flatMap(facts -> facts)
                 .map(TierChanged::new);
     }
 }

@@ -316,6 +316,9 @@ public final class RecordSize {
 
         @Override
         public Integer onTierChanged(TierChanged record) {
+            if (record.fact() instanceof TierFact.Restored restored) {
+                return ID + 2 * SMALL_NUMBER + NUMBER * restored.endOffsets().size();
+            }
             if (record.fact() instanceof TierFact.Kept kept) {
                 return ID
                         + text(kept.topic().name())

@@ -4,7 +4,12 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.KeptTopic;
 import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** What a {@link MetadataRecord.TierChanged} says about tiered storage. */
@@ -31,6 +36,8 @@ public sealed interface TierFact {
         R onKept(Kept fact);
 
         R onKeptRemoved(KeptRemoved fact);
+
+        R onRestored(Restored fact);
     }
 
     /** A partition's pointer, whole. Of no effect unless the topic is tiered or kept. */
@@ -101,6 +108,44 @@ public sealed interface TierFact {
 
         public static KeptRemoved purged(UUID topicId) {
             return new KeptRemoved(topicId, Optional.empty());
+        }
+    }
+
+    /**
+     * The topic starts with records that were written to another topic or cluster, so their
+     * sequences say nothing about what producers send to this one. Of no effect unless it exists.
+     *
+     * @param leaderEpoch those records have lower epochs, and no later record has
+     * @param endOffsets where they end, by partition
+     */
+    record Restored(UUID topicId, int leaderEpoch, List<Long> endOffsets) implements TierFact {
+        public Restored {
+            endOffsets = List.copyOf(endOffsets);
+        }
+
+        /** For a topic that starts with the records of these pointers, which may be another's. */
+        public static Restored of(
+                UUID topicId, int leaderEpoch, Map<TopicIdPartition, TierPointer> pointers) {
+            List<Long> ends = new ArrayList<>();
+            for (var entry : new TreeMap<>(pointers).entrySet()) {
+                ends.addAll(Collections.nCopies(entry.getKey().partition() - ends.size(), 0L));
+                ends.add(entry.getValue().endOffset());
+            }
+            return new Restored(topicId, leaderEpoch, ends);
+        }
+
+        public long endOffset(int partition) {
+            return partition < endOffsets.size() ? endOffsets.get(partition) : 0;
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onRestored(this);
+        }
+
+        @Override
+        public int readableFrom() {
+            return FeatureLevel.METADATA_0_6;
         }
     }
 }

@@ -48,6 +48,7 @@ import io.kq.protocol.backup.ClusterBackup.UserCredential;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.record.KeyHash;
+import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -235,7 +236,39 @@ public final class RestoredCluster {
         tiers.kept()
                 .pointers()
                 .forEach((partition, at) -> facts.add(new TierFact.Pointer(partition, at)));
+        facts.addAll(restoredTopics());
         facts.forEach(fact -> records.add(new TierChanged(fact)));
+    }
+
+    /**
+     * A producer that has outlived the former cluster is ahead of the restored records. These ends
+     * also cover the records of earlier restores, so a backup need not name those.
+     */
+    private List<TierFact> restoredTopics() {
+        if (backup.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0)
+                < FeatureLevel.METADATA_0_6) {
+            return List.of();
+        }
+        Map<UUID, Map<TopicIdPartition, TierPointer>> pointers = new HashMap<>();
+        backup.tiers()
+                .pointers()
+                .forEach(
+                        (id, at) ->
+                                pointers.computeIfAbsent(id.topicId(), topic -> new HashMap<>())
+                                        .put(id, at));
+        List<TierFact> facts = new ArrayList<>();
+        for (Topic topic : topics()) {
+            Map<TopicIdPartition, TierPointer> ofTopic = pointers.get(topic.id());
+            if (ofTopic != null) {
+                int lowestEpoch =
+                        topic.partitions().stream()
+                                .mapToInt(Partition::leaderEpoch)
+                                .min()
+                                .orElse(0);
+                facts.add(TierFact.Restored.of(topic.id(), lowestEpoch + EPOCHS_LEFT_OUT, ofTopic));
+            }
+        }
+        return facts;
     }
 
     private static PartitionState state(Partition partition) {

@@ -192,6 +192,7 @@ final class SampleRecords {
         all.add(new TierChanged(new TierFact.KeptRemoved(ID, Optional.of(ID))));
         all.add(new TierChanged(TierFact.KeptRemoved.purged(ID)));
         all.add(new TierChanged(new TierFact.CompactionEnded(ID)));
+        all.add(new TierChanged(new TierFact.Restored(ID, Integer.MAX_VALUE, List.of(0L, HUGE))));
         all.addAll(mirrors());
         all.add(new NoOp());
         return all;

@@ -117,6 +117,29 @@ class KeptTopicDecisionsTest {
     }
 
     @Test
+    void aRestoreRecordsWhereTheInheritedRecordsEndFromLevelTen() {
+        createAndDelete("t", 3);
+        restore("t", Optional.empty(), "t");
+        assertThat(image.tiers().restored()).isEmpty();
+
+        image = cluster(10, 8);
+        createAndDelete("t", 3);
+        UUID id = restore("t", Optional.empty(), "u");
+        assertThat(image.tiers().restored().values())
+                .singleElement()
+                .satisfies(
+                        restored -> {
+                            assertThat(restored.topicId()).isEqualTo(id);
+                            assertThat(restored.leaderEpoch()).isEqualTo(1);
+                            assertThat(IntStream.range(0, 4).mapToObj(restored::endOffset))
+                                    .containsExactly(10L, 10L, 0L, 0L);
+                        });
+
+        delete("u");
+        assertThat(image.tiers().restored()).isEmpty();
+    }
+
+    @Test
     void aTierEndsOnlyAfterADayByTheControllersClock() {
         TierId tier = createAndDelete("t", 2);
         nowMillis += DAY - 1;
@@ -262,6 +285,7 @@ class KeptTopicDecisionsTest {
 
     @Test
     void noRecordIsPurgedToMakeRoomAndTheLargestTopicFitsOneBatch() {
+        image = cluster(10, 8);
         int size = TopicDecisions.PARTITION_COUNT_MAX;
         for (int i = 0; i < KeptTopicDecisions.PARTITIONS_MAX / size; i++) {
             createAndDelete("t" + i, size);

@@ -60,7 +60,8 @@ class BackupCoversMetadataTest {
 
     /**
      * The restored cluster has its own: an id, nodes that tell of themselves, fresh ids, and a new
-     * secret for the salts of unknown users. Sign-outs last only as long as a token.
+     * secret for the salts of unknown users. Sign-outs last only as long as a token. All its
+     * uploaded records are restored ones.
      */
     private static final Set<RecordCase> OWN =
             EnumSet.of(
@@ -75,6 +76,7 @@ class BackupCoversMetadataTest {
                     RecordCase.DECOY_SECRET,
                     RecordCase.SIGN_OUT_CHANGED,
                     RecordCase.TIER_STORE_CLAIMED,
+                    RecordCase.TOPIC_RESTORED,
                     RecordCase.REQUEST_RESULT);
 
     /**

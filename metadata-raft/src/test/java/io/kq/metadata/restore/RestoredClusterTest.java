@@ -10,6 +10,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.TierFact;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
@@ -25,9 +26,12 @@ import io.kq.protocol.backup.ClusterBackup.Rules;
 import io.kq.protocol.backup.ClusterBackup.ShareOffset;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import io.kq.protocol.record.KeyHash;
+import io.kq.protocol.tier.TierPointer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -201,6 +205,35 @@ class RestoredClusterTest {
                                 .formatted(
                                         FeatureLevel.METADATA_LATEST + 1,
                                         FeatureLevel.METADATA_LATEST));
+    }
+
+    @Test
+    void theUploadedRecordsAreInheritedFromLevelTen() {
+        assertThat(restoredTopics(9)).isEmpty();
+        assertThat(restoredTopics(10))
+                .containsExactly(new TierFact.Restored(TRUCKS, 1_000_003, List.of(0L, 10L)));
+    }
+
+    /** Only the second partition has uploaded records. */
+    private static Collection<TierFact.Restored> restoredTopics(int version) {
+        Topic tiered =
+                new Topic(
+                        "trucks",
+                        TRUCKS,
+                        BACKUP.topics().get(0).partitions(),
+                        Map.of("remote.storage.enable", "true"),
+                        false,
+                        5);
+        TierPointer pointer = new TierPointer(7, 1, "m", 3, 10, 0, 100);
+        ClusterBackup backup =
+                new ClusterBackup(
+                                "old", 1, withVersion(version).rules(), List.of(tiered), List.of())
+                        .withTiers(
+                                new ClusterBackup.Tiers(
+                                        Map.of(new TopicIdPartition(TRUCKS, 1), pointer),
+                                        Set.of(),
+                                        Set.of()));
+        return new RestoredCluster(backup, "new", 4, NOW).metadata().tiers().restored().values();
     }
 
     private static ClusterBackup withVersion(int version) {

@@ -4,6 +4,7 @@ import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.read.RemoteLogs;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.TierFact;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.TierMode;
 import io.kq.protocol.tier.TierPointer;
@@ -57,6 +58,11 @@ record PartitionTier(
     /** Whether its topic is tiered. It has a pointer only once a leader has committed one. */
     boolean isEnabled() {
         return image.get().topic(id.topicId()).filter(TopicImage::isTiered).isPresent();
+    }
+
+    /** Present if its topic starts with the records of another topic or cluster. */
+    Optional<TierFact.Restored> restored() {
+        return Optional.ofNullable(image.get().tiers().restored().get(id.topicId()));
     }
 
     /** The log start offset for clients. */

@@ -8,6 +8,7 @@ import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.TierFact;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -28,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * Only an unclean election or a lost or restored volume leaves a log that does not. A backup is
  * downloaded piece by piece, with a new check after each. On the registry's loop, which looks at
  * the replica's role again whenever work on its files has ended.
+ *
+ * <p>The log of a restored topic then learns which of its batches are inherited (rule 52).
  */
 final class TierAlignment {
 
@@ -71,7 +74,8 @@ final class TierAlignment {
 
     boolean isNeeded() {
         return alignedIn != leaderEpoch
-                && tier.image().get().tiers().pointer(tier.id()).isPresent();
+                && (tier.image().get().tiers().pointer(tier.id()).isPresent()
+                        || tier.restored().isPresent());
     }
 
     boolean isRestarting() {
@@ -86,10 +90,34 @@ final class TierAlignment {
         // A later leader's pointer says nothing about this log. Its image is about to be applied.
         boolean current =
                 image.partition(tier.id()).filter(now -> now.leaderEpoch() == epoch).isPresent();
-        if (begunIn != epoch && current && pointer.isPresent()) {
+        if (begunIn == epoch || !current) {
+            return;
+        }
+        if (pointer.isPresent()) {
             begunIn = epoch;
             files.run(() -> check(log, pointer.get(), epoch, files));
+        } else if (tier.restored().isPresent()) {
+            begunIn = epoch;
+            files.run(() -> finish(log, epoch, files));
         }
+    }
+
+    /** The log has all records of the tier, if there is one. */
+    private void finish(PartitionLog log, int epoch, FollowerFiles files) {
+        try {
+            tier.restored()
+                    .ifPresent(topic -> log.tiering().inheritBefore(inheritedEnd(log, topic)));
+            loop.submit(() -> alignedIn = epoch);
+        } catch (RejectedException e) {
+            retryLater(e, epoch, files);
+        }
+    }
+
+    /** Without its tier, a partition can lose the restored records and use their offsets again. */
+    private long inheritedEnd(PartitionLog log, TierFact.Restored topic) {
+        return Math.min(
+                topic.endOffset(tier.id().partition()),
+                log.endOffsetForEpoch(topic.leaderEpoch() - 1).endOffset());
     }
 
     private void check(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
@@ -98,7 +126,7 @@ final class TierAlignment {
                     pointer,
                     PartitionFollower.endsOf(log),
                     () -> endOf(log, pointer.lastEpoch()))) {
-                loop.submit(() -> alignedIn = epoch);
+                finish(log, epoch, files);
                 return;
             }
         } catch (RejectedException e) {
@@ -165,10 +193,11 @@ final class TierAlignment {
             PartitionLog begun = files.restart(producers.offset(), Optional.of(producers));
             loop.submit(() -> onRestarted.accept(begun));
             unfit = false;
-            loop.submit(
-                    tier.isBackedUp(tier.image().get())
-                            ? () -> checkAgain(epoch)
-                            : () -> alignedIn = epoch);
+            if (tier.isBackedUp(tier.image().get())) {
+                loop.submit(() -> checkAgain(epoch));
+            } else {
+                finish(begun, epoch, files);
+            }
             saveMark(begun, epoch, files);
         } catch (RejectedException e) {
             // The old log is deleted, so the replica could not even follow a later leader.
