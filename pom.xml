@@ -424,6 +424,14 @@
       <properties><test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options></properties>
     </profile>
     <profile>
+      <!-- Adds deploy/src/main/dist/lib/jvm/java-26. -->
+      <id>java-26</id>
+      <activation><jdk>[26,)</jdk></activation>
+      <properties>
+        <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED</test.jvm.options>
+      </properties>
+    </profile>
+    <profile>
       <!-- `mvn -Dchecks clean test-compile`: formatting and static analysis, in their newest versions that run on JDK 17. -->
       <id>static-checks</id>
       <activation><property><name>checks</name></property><jdk>[17,18)</jdk></activation>

@@ -35,6 +35,7 @@ exit /b 1
 :command
 set _KQ_OPTIONS="-Dkq.home=%_KQ_HOME%"
 if %_KQ_MAJOR% GEQ 24 set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\java-24"
+if %_KQ_MAJOR% GEQ 26 set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\java-26"
 set "_KQ_COMMAND=%~1"
 if "%_KQ_COMMAND%"=="kafka-server-start" goto node_or_help
 if not "%_KQ_COMMAND%"=="server" goto cli

@@ -4,6 +4,14 @@
 # kq_size_node ROOT OPTION... sets the array kq_sizing. ROOT precedes /proc and /sys. The options are the user's, which
 # follow kq_sizing on the command line and so override it.
 
+# kq_has_huge_pages ROOT: whether the kernel offers transparent huge pages of 2 MiB. With 64 KiB base pages they have
+# 512 MiB, and the first one would fill a small container.
+kq_has_huge_pages() {
+  local mode bytes settings=$1/sys/kernel/mm/transparent_hugepage
+  read -r mode <"$settings/enabled" && read -r bytes <"$settings/hpage_pmd_size" &&
+    [[ $mode != *'[never]'* && $bytes == 2097152 ]]
+} 2>/dev/null
+
 # Prints a JVM size such as 2g in MiB, or 0.
 kq_mib() {
   if ! [[ $1 =~ ^([1-9][0-9]{0,15})([kKmMgGtT]?)$ ]]; then echo 0 && return; fi
@@ -17,12 +25,13 @@ kq_mib() {
   esac
 }
 
-# Lowers the caller's `memory` and `processors` to the limits of one cgroup directory, of either version.
+# Lowers the caller's `memory` and `processors` to the limits of one cgroup directory, of either version. Sets its
+# `memory_limit` if a cgroup limits the memory.
 kq_apply_cgroup() {
   local bytes='' quota='' period='' number='^[1-9][0-9]{0,15}$'
   read -r bytes <"$1/memory.max" || read -r bytes <"$1/memory.limit_in_bytes"
   read -r quota period <"$1/cpu.max" || { read -r quota <"$1/cpu.cfs_quota_us" && read -r period <"$1/cpu.cfs_period_us"; }
-  if [[ $bytes =~ $number ]] && ((bytes >> 20 < memory)); then memory=$((bytes >> 20)); fi
+  if [[ $bytes =~ $number ]] && ((bytes >> 20 < memory)); then memory=$((bytes >> 20)) memory_limit=$((bytes >> 20)); fi
   if [[ $quota =~ $number && $period =~ $number ]] && ((quota < processors * period)); then
     processors=$(((quota + period - 1) / period))
   fi
@@ -57,19 +66,22 @@ kq_measure_machine() {
 } 2>/dev/null
 
 kq_size_node() {
-  local memory=0 processors=0 heap=0 percent=25 option usable young arenas netty
+  local memory=0 memory_limit=0 processors=0 heap=0 percent=25 option usable young arenas netty
   kq_sizing=()
   if [[ -r $1/proc/self/status ]]; then kq_measure_machine "$1"; fi
   for option in "${@:2}"; do
     case $option in
       -Xmx*) heap=$(kq_mib "${option#-Xmx}") ;;
       -XX:MaxHeapSize=*) heap=$(kq_mib "${option#*=}") ;;
-      -XX:MaxRAM=*) memory=$(kq_mib "${option#*=}") ;;
+      -XX:MaxRAM=*) memory=$(kq_mib "${option#*=}") memory_limit=0 ;;
+      -XX:-UseContainerSupport) memory_limit=0 ;;
       -XX:MaxRAMPercentage=*) [[ $option =~ =([1-9][0-9]*) ]] && percent=${BASH_REMATCH[1]} ;;
       -XX:ActiveProcessorCount=*) [[ $option =~ =([1-9][0-9]*) ]] && processors=${BASH_REMATCH[1]} ;;
     esac
   done
   ((memory > 0 && processors > 0)) || return 0
+  # On a kernel without cgroup v1, a JVM without the fix of JDK-8346874 misses the limit and uses the host's memory.
+  if ((heap == 0 && memory_limit > 0)); then kq_sizing+=("-XX:MaxRAM=${memory_limit}m"); fi
   ((heap > 0)) || heap=$((memory * percent / 100))
 
   # A container without a CPU limit sees all processors of its host, and every pool would have threads for them.

@@ -175,7 +175,11 @@ class LauncherIT {
     @Test
     void nodesAskForHugePagesWhereTheKernelGivesThem() throws Exception {
         Path choice = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
-        boolean given = Files.exists(choice) && !Files.readString(choice).contains("[never]");
+        Path size = choice.resolveSibling("hpage_pmd_size");
+        boolean given =
+                Files.exists(size)
+                        && !Files.readString(choice).contains("[never]")
+                        && Files.readString(size).strip().equals("2097152");
 
         Run run = kq("server", "start", "--config", "kq.properties");
 

@@ -36,9 +36,11 @@ class NodeSizingIT {
     }
 
     private String sizing(String options) throws Exception {
-        String script =
-                ". src/main/dist/lib/size-node.sh; kq_size_node \"$0\" $1; echo"
-                        + " \"${kq_sizing[@]}\"";
+        return run("kq_size_node \"$0\" $1; echo \"${kq_sizing[@]}\"", options);
+    }
+
+    private String run(String commands, String options) throws Exception {
+        String script = ". src/main/dist/lib/size-node.sh; " + commands;
         Process bash =
                 new ProcessBuilder("bash", "-c", script, root.toString(), options)
                         .redirectErrorStream(true)
@@ -61,6 +63,31 @@ class NodeSizingIT {
         assertThat(sizing(CHART_HEAP))
                 .contains("-Dkq.processors.max=4 ", "-XX:ParallelGCThreads=4 ")
                 .doesNotContain("MaxNewSize", "Arenas");
+    }
+
+    @Test
+    void heapInPercentFollowsTheLimitEvenIfTheJvmMissesIt() throws Exception {
+        assertThat(sizing(CHART_HEAP)).doesNotContain("MaxRAM=");
+        write("sys/fs/cgroup/memory.max", "1073741824");
+
+        assertThat(sizing(CHART_HEAP)).contains("-XX:MaxRAM=1024m");
+        assertThat(sizing("-XX:MaxRAM=2g " + CHART_HEAP)).doesNotContain("MaxRAM=");
+        assertThat(sizing("-XX:-UseContainerSupport " + CHART_HEAP)).doesNotContain("MaxRAM=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "always [madvise] never, 2097152, true",
+        "always [madvise] never, 536870912, false",
+        "always madvise [never], 2097152, false"
+    })
+    void requestsHugePagesOnlyIfTheyHave2MiB(String mode, String bytes, String isRequested)
+            throws Exception {
+        write("sys/kernel/mm/transparent_hugepage/enabled", mode);
+        write("sys/kernel/mm/transparent_hugepage/hpage_pmd_size", bytes);
+
+        assertThat(run("kq_has_huge_pages \"$0\" && echo true || echo false", ""))
+                .isEqualTo(isRequested);
     }
 
     @Test

@@ -66,6 +66,9 @@ record WindowsNodeCommand(Path home, Path javaHome, int javaFeature)
         if (javaFeature >= 24) {
             options.addAll(optionsIn("java-24"));
         }
+        if (javaFeature >= 26) {
+            options.addAll(optionsIn("java-26"));
+        }
         WORD.matcher(users)
                 .results()
                 .map(MatchResult::group)
