@@ -143,12 +143,13 @@ pid=
 unpacked_mb=$(($(du -s -B 1000000 "$system" "$application" | awk '{ sum += $1 } END { print sum }')))
 
 archive() { tar --sort=name --mtime="$built" --numeric-owner --owner="$1" --group="$1" "${@:2}"; }
-# blob FILE: has the layout keep it under its digest; sets `described`, what others say of it.
+# blob FILE: has the layout keep it under its digest; sets `described`, what others say of it, and `stored`, its path.
 blob() {
   local digest
   digest=$(sha256sum "$1" | cut -d ' ' -f 1)
   described="\"digest\": \"sha256:$digest\", \"size\": $(stat -c %s "$1")"
-  mv "$1" "$layout/blobs/sha256/$digest"
+  stored=blobs/sha256/$digest
+  mv "$1" "$layout/$stored"
 }
 
 archive 0 -C "$system" -cf "$work/system.tar" .
@@ -156,11 +157,13 @@ archive 0 -C "$application" -cf "$work/application.tar" docker-entrypoint-initdb
 archive 10001 -C "$application" -rf "$work/application.tar" bitnami var/lib/kafka var/lib/kq
 contents=
 layers=
+layer_files=
 for layer in system application; do
   contents+="${contents:+, }\"sha256:$(sha256sum "$work/$layer.tar" | cut -d ' ' -f 1)\""
   gzip -n "$work/$layer.tar"
   blob "$work/$layer.tar.gz"
   layers+="${layers:+, }{\"mediaType\": \"application/vnd.oci.image.layer.v1.tar+gzip\", $described}"
+  layer_files+="${layer_files:+, }\"$stored\""
 done
 cat >"$work/config" <<END_OF_CONFIG
 {
@@ -177,6 +180,8 @@ cat >"$work/config" <<END_OF_CONFIG
 }
 END_OF_CONFIG
 blob "$work/config"
+# Docker's classic image store reads only this file, not the OCI index.
+echo "[{\"Config\": \"$stored\", \"RepoTags\": [\"kq:$version\"], \"Layers\": [$layer_files]}]" >"$layout/manifest.json"
 cat >"$work/manifest" <<END_OF_MANIFEST
 {
   "schemaVersion": 2, "mediaType": "application/vnd.oci.image.manifest.v1+json",

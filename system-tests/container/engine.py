@@ -12,6 +12,7 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 from time import monotonic, sleep
+from typing import Any
 
 from sources import Spec, dockerfile_health
 
@@ -31,6 +32,14 @@ def eventually(what: str, condition: Callable[[], bool]) -> None:
     while not condition():
         assert monotonic() < deadline, f"timed out waiting for {what}"
         sleep(0.3)
+
+
+def require_docker_manifest(layout: Path, oci_manifest: dict[str, Any]) -> None:
+    """Docker's classic image store loads the blobs that manifest.json names, and rejects an archive without it."""
+    (image,) = json.loads((layout / "manifest.json").read_text())
+    expected = ["blobs/" + blob["digest"].replace(":", "/") for blob in (oci_manifest["config"], *oci_manifest["layers"])]
+    if [image["Config"], *image["Layers"]] != expected or not image["RepoTags"]:
+        raise ValueError(f"manifest.json does not describe the image of index.json: {image}")
 
 
 class Engine:
@@ -64,6 +73,7 @@ class Engine:
             return (layout / "blobs" / digest.replace(":", "/")).read_text()
 
         manifest = json.loads(blob(index["manifests"][0]["digest"]))
+        require_docker_manifest(layout, manifest)
         self.config = json.loads(blob(manifest["config"]["digest"]))["config"]
         for mount_point in ("proc", "dev"):
             (self.files / mount_point).mkdir(exist_ok=True)
