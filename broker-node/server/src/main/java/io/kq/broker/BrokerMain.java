@@ -181,6 +181,20 @@ public final class BrokerMain {
         }
     }
 
+    /** Ratis resolves the name for its lock file. Starting early lets it share this lookup. */
+    private static void resolveHostName() {
+        Clock clock = Clock.system();
+        long startNanos = clock.nanoTime();
+        Host.localAddress();
+        Duration elapsed = Duration.ofNanos(clock.nanoTime() - startNanos);
+        if (elapsed.toSeconds() >= 1) {
+            log.warn(
+                    "Resolving this machine's host name took {} ms, which delays every start. Add"
+                            + " the name to /etc/hosts.",
+                    elapsed.toMillis());
+        }
+    }
+
     private static void requireSingleBroker(
             ZooKeeperBroker broker, NodeConfig config, PrintStream err) {
         err.println("note: asking ZooKeeper whether this is its only broker");
@@ -227,6 +241,7 @@ public final class BrokerMain {
         prepareBeans();
         openLog(logging(config));
         log.info("Starting version={} settings={}", Version.text(), nonDefault(settings));
+        Threads.named("kq-host-lookup").newThread(BrokerMain::resolveHostName).start();
         StartWarnings warnings = new StartWarnings(config, err);
         warnings.aboutPortsWithoutTls();
         StopSequence stop = new StopSequence();
