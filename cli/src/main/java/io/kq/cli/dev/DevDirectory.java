@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 final class DevDirectory implements AutoCloseable {
 
     static final String MARK = "dev.properties";
+
+    /** Finder and Explorer leave these in a directory that somebody has only looked at. */
+    private static final Set<String> FILE_MANAGER_FILES =
+            Set.of(".DS_Store", "desktop.ini", "Thumbs.db");
 
     private static final Pattern NODE_DIRECTORY = Pattern.compile("node-\\d+");
 
@@ -186,6 +191,7 @@ final class DevDirectory implements AutoCloseable {
         }
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> !FILE_MANAGER_FILES.contains(name))
                     .allMatch(DevDirectory::isLeftOfABirth);
         }
     }

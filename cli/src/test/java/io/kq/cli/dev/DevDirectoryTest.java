@@ -47,6 +47,15 @@ class DevDirectoryTest {
     }
 
     @Test
+    void ignoresWhatFinderLeavesInAnEmptyDirectory() throws IOException {
+        Files.createFile(temporary.resolve(".DS_Store"));
+
+        try (DevDirectory directory = DevDirectory.open(temporary)) {
+            assertThat(directory.state()).isEmpty();
+        }
+    }
+
+    @Test
     void refusesAFile() throws IOException {
         Path file = Files.writeString(temporary.resolve("file"), "");
 
