@@ -435,10 +435,12 @@ final class QuorumVoter implements MetadataQuorum {
                         ? new Controller(-1, view.term())
                         : new Controller(view.leaderId(), view.term());
         if (!seen.equals(activeController)) {
-            LOG.info("Discovered metadata leader node={} term={}", seen.nodeId(), seen.term());
             activeController = seen;
             if (seen.nodeId() >= 0) {
+                LOG.info("Discovered metadata leader node={} term={}", seen.nodeId(), seen.term());
                 lastLeader = seen.nodeId();
+            } else {
+                LOG.info("No metadata leader is ready term={}", seen.term());
             }
             publisher.publishController(seen.nodeId(), seen.term());
             feed.onController(seen.nodeId(), seen.term());

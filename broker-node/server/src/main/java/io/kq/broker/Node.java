@@ -222,7 +222,13 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         Peer self = new Peer(config.nodeId(), addresses.loopNode());
         ImageNodeChannels channels =
                 new ImageNodeChannels(
-                        metadata, born.stale(), known(config, born), self, born.sockets(), clock);
+                        metadata,
+                        born.stale(),
+                        known(config, born),
+                        self,
+                        born.sockets(),
+                        clock,
+                        config.sessions().sessionTimeout());
         stop.add(Stage.REST, "channels", channels);
         born.work().register(WorkKind.FORWARDING, channels::oldestConnect);
         return channels;

@@ -225,6 +225,7 @@ record NodeMetadata(
                         .withAutomaticBalancing(
                                 config.settings().get(BalancerKeys.BOOTSTRAP_AUTOMATIC))
                         .withFirstUsers(FirstUsers.read(config.settings()).credentials())
+                        .withElectionTimeout(config.quorum().electionTimeout())
                         .withBrokerSession(config.sessions().sessionTimeout());
         return MetadataQuorum.start(
                 new MetadataConfig(

@@ -42,6 +42,8 @@ public record ControllerConfig(
         boolean automaticBalancing,
         Map<String, List<ScramCredential>> firstUsers) {
 
+    private static final int ELECTION_TIMEOUTS_PER_STALL = 4;
+
     public ControllerConfig {
         firstUsers = SortedCopy.of(firstUsers);
     }
@@ -71,6 +73,27 @@ public record ControllerConfig(
                 preferredLeaderPause,
                 idleNoOp,
                 commitStall,
+                requestTtl,
+                requestCountMax,
+                assumedCapacity,
+                uncleanElectionDefault,
+                automaticBalancing,
+                firstUsers);
+    }
+
+    /**
+     * The same for a quorum with this election timeout. A longer one announces pauses, which must
+     * not count as a stalled commit.
+     */
+    public ControllerConfig withElectionTimeout(Duration timeout) {
+        Duration scaled = timeout.multipliedBy(ELECTION_TIMEOUTS_PER_STALL);
+        return new ControllerConfig(
+                topicDefaults,
+                coordinationShardCount,
+                brokerSession,
+                preferredLeaderPause,
+                idleNoOp,
+                scaled.compareTo(commitStall) > 0 ? scaled : commitStall,
                 requestTtl,
                 requestCountMax,
                 assumedCapacity,

@@ -19,6 +19,7 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     /** Nodes before version 0.4 close a connection that is pinged more often. */
     private static final Duration PING_INTERVAL_BEFORE_0_4 = Duration.ofSeconds(20);
 
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration PING_TIMEOUT_MIN = Duration.ofSeconds(5);
 
     /** Nobody waits for a connection that was not asked for within this time. */
     private static final Duration DEMAND_GAP_MAX = Duration.ofSeconds(10);
@@ -60,6 +61,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     private final EventLoops loops;
     private final Clock clock;
     private final int selfId;
+    private final Duration pingTimeout;
     private final ConcurrentHashMap<Key, Entry> entries = new ConcurrentHashMap<>();
 
     private enum Purpose {
@@ -117,6 +119,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
      * Channels to others and to this node itself.
      *
      * @param self this node's id and where its own node port really is
+     * @param sessionTimeout a pause that a broker's session survives must not close its connections
      */
     public ImageNodeChannels(
             MetadataSource metadata,
@@ -124,7 +127,9 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
             Iterable<Peer> peers,
             Peer self,
             EventLoops loops,
-            Clock clock) {
+            Clock clock,
+            Duration sessionTimeout) {
+        this.pingTimeout = Collections.max(List.of(PING_TIMEOUT_MIN, sessionTimeout));
         this.metadata = metadata;
         this.stale = stale;
         this.loops = loops;
@@ -265,7 +270,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
                         ? loops.isolatedChannel(address)
                         : loops.channel(address);
         return builder.keepAliveTime(interval.toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(PING_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(pingTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveWithoutCalls(true)
                 .build();
     }

@@ -54,7 +54,8 @@ class HalfOpenChannelIT {
                         List.of(new Peer(1, address), new Peer(2, address)),
                         new Peer(0, address),
                         loops,
-                        clock);
+                        clock,
+                        Duration.ofSeconds(3));
     }
 
     @AfterEach

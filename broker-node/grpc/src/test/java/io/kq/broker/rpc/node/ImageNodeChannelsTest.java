@@ -45,7 +45,8 @@ class ImageNodeChannelsTest {
                                 List.of(new Peer(1, address)),
                                 new Peer(0, address),
                                 loops,
-                                new ManualClock())) {
+                                new ManualClock(),
+                                Duration.ofSeconds(3))) {
             metadata.broker(1, 9092, 1);
             if (!restarted) {
                 metadata.down(1);
