@@ -111,7 +111,7 @@ class ComparisonReportTest {
                 Files.copy(
                         Path.of("../../docs/measurements/benchmarks.md"),
                         docs.resolve("benchmarks.md"));
-        Path readme = Files.writeString(root.resolve("README.md"), MARKS);
+        Files.writeString(root.resolve("README.md"), MARKS);
         Report report = Comparison.report(root);
         for (SuiteTable suite : report.suites()) {
             Results stored = new Results();
@@ -141,7 +141,7 @@ class ComparisonReportTest {
                     .containsOnlyOnce("### " + suite.title() + "\n")
                     .contains(suite.rows().stream().map(Row::label).toList());
         }
-        assertThat(readme).content().contains("(docs/measurements/latency-curve.svg)");
+        assertThat(page).content().contains("(latency-curve.svg)");
         assertThat(docs.resolve("latency-curve.svg"))
                 .content()
                 .contains("kq: under 10 ms up to 64000/s", "Kafka: never under 10 ms");

@@ -74,18 +74,18 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
         Path benchmarks = root.resolve("docs/measurements/benchmarks.md");
         embed(page.toString(), benchmarks, "", files);
         for (SuiteTable suite : suites) {
-            headline += addSuite(suite, benchmarks, files);
+            addSuite(suite, benchmarks, files);
         }
         embed(headline, readme, "", files);
         return files;
     }
 
-    /** Returns what the README shows of it. Without samples, its section stays as it is. */
-    private String addSuite(SuiteTable suite, Path benchmarks, Map<Path, String> files)
+    /** Without samples, its section stays as it is. */
+    private void addSuite(SuiteTable suite, Path benchmarks, Map<Path, String> files)
             throws IOException {
         Results results = Results.read(resultsFile(suite));
         if (results.runs().isEmpty()) {
-            return "";
+            return;
         }
         String table =
                 suite.besideKafka()
@@ -94,10 +94,8 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
         String section = "\n### " + suite.title() + "\n\n" + table;
         Optional<String> plot = LatencyPlot.of(suite.rows(), results, "Kafka");
         plot.ifPresent(svg -> files.put(benchmarks.resolveSibling(PLOT), svg));
-        String image =
-                plot.isPresent() ? "\n![p99 against the offered rate](%s" + PLOT + ")\n" : "";
-        embed(section + image.formatted("") + "\n", benchmarks, ": " + suite.name(), files);
-        return image.formatted("docs/measurements/");
+        String image = plot.isPresent() ? "\n![p99 against the offered rate](" + PLOT + ")\n" : "";
+        embed(section + image + "\n", benchmarks, ": " + suite.name(), files);
     }
 
     private SortedMap<Integer, Results> stored() throws IOException {
