@@ -4,6 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import { ask, connect, facts, reason, run } from './kq.js';
+import { partitionOf } from './partitioner.js';
 
 const TRUCKS = 5;
 const POSITIONS = 20;
@@ -22,9 +23,6 @@ async function awaitLeader(log, partition) {
     await pause(50);
   }
 }
-
-/** The partition is chosen by the key, so that a truck's order is kept. */
-const partitionOf = (key, partitions) => [...Buffer.from(key)].reduce((sum, byte) => sum + byte) % partitions;
 
 /** A stream of requests, a stream of answers: one result for each batch. */
 function produce(log, partitions) {

@@ -10,6 +10,7 @@ import uuid
 import error_details_pb2
 import grpc
 from kq.v1 import log_pb2, log_pb2_grpc, records_pb2, topics_pb2, topics_pb2_grpc
+from partitioner import partition_of
 
 TRUCKS = 5
 POSITIONS = 20
@@ -71,7 +72,7 @@ def positions(partitions, topic):
             yield log_pb2.ProduceRequest(batches=[log_pb2.ProduceBatch(
                 correlation_id=number * TRUCKS + truck,
                 topic=topic,
-                partition=sum(key) % partitions,
+                partition=partition_of(key, partitions),
                 acks=log_pb2.ACKS_ALL,
                 plain=records_pb2.Records(records=[records_pb2.Record(key=key, value=value)]))])
 
