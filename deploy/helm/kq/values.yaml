@@ -239,6 +239,11 @@ extraEnvVars: []
 extraVolumes: []
 extraVolumeMounts: []
 
+# The kubelet restarts a node that has not opened its admin port after periodSeconds times failureThreshold.
+startupProbe: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 60}
+readinessProbe: {periodSeconds: 5, timeoutSeconds: 5}
+livenessProbe: {periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6}
+
 # How long a restarted pod must be ready before the next one is stopped.
 minReadySeconds: 10
 # Covers preStop (60 s), drain.timeout (20 s) and closing the logs (30 s).
@@ -269,5 +274,7 @@ jobs:
     limits:
       memory: 512Mi
   podAnnotations: {}
+  # Such as KQ_REQUEST_TIMEOUT or KQ_CLI_OPTS.
+  extraEnvVars: []
   # A Job goes on after Helm stops waiting for it, for at most this long.
   activeDeadlineSeconds: 86400

@@ -34,6 +34,9 @@ containers:
       - {name: KQ_TLS_CERT, value: /etc/kq/tls/tls.crt}
       - {name: KQ_TLS_KEY, value: /etc/kq/tls/tls.key}
       {{- end }}
+      {{- with $root.Values.jobs.extraEnvVars }}
+      {{- toYaml . | nindent 6 }}
+      {{- end }}
     resources: {{- toYaml $root.Values.jobs.resources | nindent 6 }}
     securityContext: {{- toYaml $root.Values.containerSecurityContext | nindent 6 }}
     terminationMessagePolicy: FallbackToLogsOnError

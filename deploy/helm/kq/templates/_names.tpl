@@ -102,6 +102,21 @@ annotations: {{- toYaml . | nindent 2 }}
 {{ toJson $flat }}
 {{- end }}
 
+{{/* The keys that kq.flatten leaves out because they have no value, as a JSON array. */}}
+{{- define "kq.keysWithoutValue" -}}
+{{- $keys := list -}}
+{{- range $key, $value := . -}}
+  {{- if and (kindIs "map" $value) $value -}}
+    {{- range include "kq.keysWithoutValue" $value | fromJsonArray -}}
+      {{- $keys = append $keys (printf "%s.%s" $key .) -}}
+    {{- end -}}
+  {{- else if or (kindIs "invalid" $value) (kindIs "map" $value) -}}
+    {{- $keys = append $keys $key -}}
+  {{- end -}}
+{{- end -}}
+{{ toJson $keys }}
+{{- end }}
+
 {{/* The fields that the pods of nodes and of Jobs share. */}}
 {{- define "kq.podDefaults" -}}
 # A Service named kq-conf would add KQ_CONF_ variables, which a node rejects.

@@ -5,6 +5,10 @@ it, because an earlier retention could delete records.
 {{- $entries := list }}
 {{- range .Values.provisioning.topics }}
   {{- $words := list .name (.partitions | default "") (.replicationFactor | default "") }}
+  {{- $topic := .name }}
+  {{- range include "kq.keysWithoutValue" (.config | default dict) | fromJsonArray }}
+    {{- fail (printf "The config %q of topic %s has no value. Within {}, quote a value with a comma: {cleanup.policy: \"compact,delete\"}." . $topic) }}
+  {{- end }}
   {{- range $key, $text := include "kq.flatten" (.config | default dict) | fromJson }}
     {{- $words = append $words (printf "%s=%s" $key $text) }}
   {{- end }}

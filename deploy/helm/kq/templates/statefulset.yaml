@@ -101,18 +101,13 @@ spec:
             {{- end }}
           startupProbe:
             httpGet: {path: /livez, port: admin, scheme: {{ $scheme }}}
-            periodSeconds: 2
-            timeoutSeconds: 2
-            failureThreshold: 60
+            {{- toYaml $.Values.startupProbe | nindent 12 }}
           readinessProbe:
             httpGet: {path: /readyz, port: admin, scheme: {{ $scheme }}}
-            periodSeconds: 5
-            timeoutSeconds: 5
+            {{- toYaml $.Values.readinessProbe | nindent 12 }}
           livenessProbe:
             httpGet: {path: /livez, port: admin, scheme: {{ $scheme }}}
-            periodSeconds: 10
-            timeoutSeconds: 10
-            failureThreshold: 6
+            {{- toYaml $.Values.livenessProbe | nindent 12 }}
           lifecycle:
             preStop:
               exec:

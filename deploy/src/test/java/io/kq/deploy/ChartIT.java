@@ -435,6 +435,44 @@ class ChartIT {
         assertThat(run.err()).contains(message);
     }
 
+    @Test
+    void wordAfterAnUnquotedCommaIsNotDroppedInSilence() throws Exception {
+        Path topic = directory.resolve("topic.yaml");
+        Files.writeString(
+                topic,
+                "provisioning: {topics: [{name: t, config: {cleanup.policy: compact,delete}}]}");
+        Path node = directory.resolve("node.yaml");
+        Files.writeString(node, "config: {log.cleanup.policy: compact,delete}");
+
+        Run refused = helm("template kq helm/kq --kube-version=1.27.0 -f " + topic, "");
+        Run warned = helm("install kq helm/kq --dry-run=client -f " + node, "");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("The config \"delete\" of topic t has no value");
+        assertThat(warned.out())
+                .as(warned.err())
+                .contains("have no value, and are not set: delete.");
+    }
+
+    @Test
+    void slowMachinesGetLongerProbesAndVariablesForTheJobs() throws Exception {
+        String yaml =
+                render(
+                        "startupProbe.failureThreshold=750"
+                                + " jobs.extraEnvVars[0].name=KQ_REQUEST_TIMEOUT"
+                                + " jobs.extraEnvVars[0].value=90s");
+
+        assertThat(objects(yaml, kind("StatefulSet")).toString())
+                .contains("\"failureThreshold\":750", "\"periodSeconds\":2");
+        assertThat(objects(yaml, kind("Job").or(kind("Pod"))))
+                .isNotEmpty()
+                .allSatisfy(
+                        job ->
+                                assertThat(job.toString())
+                                        .contains(
+                                                "{\"name\":\"KQ_REQUEST_TIMEOUT\",\"value\":\"90s\"}"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"prod passwords", "externalAccess.allowInsecure=true"})
     void serviceIsExposedWithLoginsOrOnRequest(String values) throws Exception {
