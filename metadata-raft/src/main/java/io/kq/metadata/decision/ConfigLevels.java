@@ -88,6 +88,9 @@ final class ConfigLevels {
                     image.cluster().metadataVersion(),
                     "The broker setting " + key);
         }
+        if (key.equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key())) {
+            FeatureLevel.require(FeatureLevel.METADATA_0_6, image.cluster().metadataVersion(), key);
+        }
         if (key.equals(TierMode.BACKUP_SETTING)) {
             FeatureLevel.require(FeatureLevel.METADATA_0_4, image.cluster().metadataVersion(), key);
         }

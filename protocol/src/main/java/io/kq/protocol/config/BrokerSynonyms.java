@@ -40,6 +40,7 @@ public final class BrokerSynonyms {
                 entry(
                         TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS,
                         "log.message.timestamp.after.max.ms"),
+                entry(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES, "max.decompressed.message.bytes"),
                 entry(TopicConfig.SEGMENT_JITTER_MS, "log.roll.jitter.ms"),
                 entry(TopicConfig.SEGMENT_INDEX_BYTES, "log.index.size.max.bytes"),
                 entry(TopicConfig.INDEX_INTERVAL_BYTES, "log.index.interval.bytes"),
