@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -35,11 +36,36 @@ final class ArgumentParser {
     private static final Map<String, String> FORMER_NAMES =
             Map.of(
                     "--broker-list", "--bootstrap-server",
+                    "--brokers", "--bootstrap-server",
                     "--whitelist", "--include",
                     "--producer.config", "--command-config",
                     "--producer-config", "--command-config",
                     "--consumer.config", "--command-config",
                     "--consumer-config", "--command-config");
+
+    /** The spellings of kcat and rpk, which {@code produce} and {@code consume} accept. */
+    private static final Map<String, String> OTHER_TOOLS_NAMES =
+            Map.of(
+                    "-k",
+                    "--key",
+                    "-K",
+                    "--key-separator",
+                    "-p",
+                    "--partition",
+                    "-z",
+                    "--compression-codec",
+                    "-g",
+                    "--group",
+                    "-G",
+                    "--group",
+                    "-e",
+                    "--until-end",
+                    "-c",
+                    "--max-messages",
+                    "--brokers",
+                    "--bootstrap-server");
+
+    private static final Set<String> RECORD_COMMANDS = Set.of("kq produce", "kq consume");
 
     private ArgumentParser() {}
 
@@ -123,7 +149,7 @@ final class ArgumentParser {
         List<String> arguments = new ArrayList<>();
         boolean valueFollows = false;
         for (int i = 0; i < typed.size(); i++) {
-            String token = typed.get(i);
+            String token = valueFollows ? typed.get(i) : inOwnSpelling(line, typed.get(i));
             if (token.equals("--")) {
                 arguments.addAll(typed.subList(i, typed.size()));
                 break;
@@ -147,6 +173,22 @@ final class ArgumentParser {
             arguments.add(token);
         }
         return arguments;
+    }
+
+    /** Translates an option of kcat or rpk, if the command has the same one under another name. */
+    private static String inOwnSpelling(CommandLine line, String token) {
+        Map<String, OptionSpec> options = line.getCommandSpec().optionsMap();
+        // kcat's users attach the separator, as in -K: or -K=.
+        boolean isAttached = token.startsWith("-K") && token.length() > 2;
+        String name = isAttached ? "-K" : token.split("=", 2)[0];
+        String own = OTHER_TOOLS_NAMES.get(name);
+        if (!RECORD_COMMANDS.contains(line.getCommandName())
+                || own == null
+                || !options.containsKey(own)
+                || options.containsKey(name)) {
+            return token;
+        }
+        return own + (isAttached ? "=" : "") + token.substring(name.length());
     }
 
     private static CommandFailure unmatched(CommandLine line, String argument) {

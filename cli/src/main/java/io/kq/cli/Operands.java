@@ -76,7 +76,11 @@ record Operands(List<String> verbs, @Nullable String nameOption) {
                                     + " takes one name, but got '"
                                     + String.join("', '", words)
                                     + "'")
-                    .next("run it once for each name");
+                    .next(
+                            command.qualifiedName().equals("kq produce")
+                                    ? "records come from standard input: echo hello | kq produce"
+                                            + " TOPIC"
+                                    : "run it once for each name");
         } else {
             rewritten.addAll(0, words.stream().map(word -> nameOption + "=" + word).toList());
         }

@@ -4,6 +4,7 @@ import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Explanation;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
+import io.kq.cli.shell.ShellWord;
 import io.kq.client.admin.ConfigResource;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -73,7 +74,7 @@ final class ConfigAlteration {
             String which =
                     resource.name().isEmpty()
                             ? "--entity-default"
-                            : "--entity-name " + resource.name();
+                            : "--entity-name " + ShellWord.of(resource.name());
             return CommandFailure.from(e)
                     .next(
                             "kq configs --describe --entity-type brokers "
@@ -84,7 +85,7 @@ final class ConfigAlteration {
             return CommandFailure.from(e)
                     .next(
                             "kq configs --describe --entity-type groups --entity-name "
-                                    + resource.name()
+                                    + ShellWord.of(resource.name())
                                     + " --all (shows the effective configs)");
         }
         return Explanation.of(e);

@@ -7,6 +7,7 @@ import io.kq.cli.shell.KafkaProperties;
 import io.kq.cli.shell.OutputFormat;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Shell;
+import io.kq.client.ClientProperties;
 import io.kq.client.ConsumerConfig.Reset;
 import io.kq.client.group.GroupConfig;
 import io.kq.client.share.ShareConfig;
@@ -182,6 +183,7 @@ public final class ConsumeCommand implements Callable<Integer> {
             start.readAsKafka();
         }
         start.check();
+        StartOptions.rejectOffsetAsFormat(global.output());
         Pattern include = pattern();
         share.check(start, include != null);
         try (Session session =
@@ -210,9 +212,22 @@ public final class ConsumeCommand implements Callable<Integer> {
                             .orElseGet(() -> all(session, properties, include));
             if (awaitTopic(session)) {
                 new ConsumeRun(session, reads, start, decoding(session, writer)).run();
+                if (start.untilEnd && !start.saysWhere() && startsAtEnd(session)) {
+                    session.notice(
+                            "  next: it started at the end; add --from-beginning to read the stored"
+                                    + " records");
+                }
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Whether neither a group's offsets nor a setting can give it an earlier start. */
+    private boolean startsAtEnd(Session session) {
+        ClientProperties properties = session.settings().properties();
+        return group.id == null
+                && properties.get("group.id").isEmpty()
+                && properties.get("auto.offset.reset").orElse("latest").equals("latest");
     }
 
     private void work(Session session) {

@@ -122,6 +122,15 @@ final class StartOptions {
         }
     }
 
+    /** In kcat and rpk, {@code -o} is the offset to start at. */
+    static void rejectOffsetAsFormat(@Nullable String output) {
+        if (output != null && output.matches("start|beginning|end|stored|[+-]?\\d+|s?@.+")) {
+            throw CommandFailure.usage(
+                            "-o selects the output format, not the offset '" + output + "'")
+                    .next("choose the start with --from-beginning, --offset, --since or --last");
+        }
+    }
+
     /** Whether an option tells where to start. */
     boolean saysWhere() {
         return fromBeginning || offset != null || since != null || last != null;

@@ -2,6 +2,7 @@ package io.kq.cli.groups;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Session;
+import io.kq.cli.shell.ShellWord;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
 import io.kq.protocol.ErrorCode;
@@ -152,7 +153,7 @@ final class GroupSelection {
                 .next(
                         "stop its consumers first (a static member remains until its session times"
                                 + " out); kq groups --describe --group "
-                                + name
+                                + ShellWord.of(name)
                                 + " --members shows them");
     }
 }

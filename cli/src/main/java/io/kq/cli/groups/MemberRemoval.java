@@ -3,6 +3,7 @@ package io.kq.cli.groups;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
+import io.kq.cli.shell.ShellWord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.List;
@@ -35,7 +36,7 @@ final class MemberRemoval {
                                     + "' has no static member "
                                     + String.join(", ", missing)
                                     + ".")
-                    .next("kq groups --describe --group " + group + " --members");
+                    .next("kq groups --describe --group " + ShellWord.of(group) + " --members");
         }
     }
 

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -27,6 +29,8 @@ final class InputOptions {
                     "headers.key.separator",
                     "null.marker",
                     "ignore.error");
+
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([nrt0\\\\]|x[0-7]\\p{XDigit})");
 
     @Option(
             names = "--input-format",
@@ -50,7 +54,10 @@ final class InputOptions {
     @Option(
             names = "--key-separator",
             paramLabel = "X",
-            description = {"The same as parse.key=true and", "key.separator=X."})
+            description = {
+                "The same as parse.key=true and",
+                "key.separator=X. Takes \\t and \\xNN."
+            })
     @Nullable String keySeparator;
 
     @Option(
@@ -100,7 +107,10 @@ final class InputOptions {
                 }
                 yield new JsonLines(to, warnings);
             }
-            case "lines" -> new PlainLines(layout(to.topic(), to.partition(), to.key(), asked));
+            case "lines" -> {
+                warnOfIneffective(asked, warnings);
+                yield new PlainLines(layout(to.topic(), to.partition(), to.key(), asked));
+            }
             default ->
                     throw CommandFailure.usage(
                             "--input-format: '" + inputFormat + "' is not lines or jsonl");
@@ -114,7 +124,9 @@ final class InputOptions {
             throw CommandFailure.usage("--key cannot be combined with parse.key");
         }
         String separator =
-                keySeparator != null ? keySeparator : asked.getOrDefault("key.separator", "\t");
+                keySeparator != null
+                        ? unescaped(keySeparator)
+                        : asked.getOrDefault("key.separator", "\t");
         PlainLines.HeaderLayout headers = null;
         if (flag(asked, "parse.headers")) {
             headers =
@@ -134,6 +146,36 @@ final class InputOptions {
                 headers,
                 asked.getOrDefault("null.marker", ""),
                 flag(asked, "ignore.error"));
+    }
+
+    /** As in Kafka's tool, a separator alone does not turn parsing on. */
+    private void warnOfIneffective(Map<String, String> asked, Consumer<String> warnings) {
+        boolean parseKey = flag(asked, "parse.key");
+        for (String property : asked.keySet()) {
+            boolean isOverridden =
+                    property.equals("key.separator") || (property.equals("parse.key") && !parseKey);
+            if (isOverridden && keySeparator != null) {
+                warnings.accept(property + " has no effect beside --key-separator.");
+            } else if (property.equals("key.separator") && !parseKey) {
+                warnings.accept("key.separator has no effect without parse.key=true.");
+            } else if (property.startsWith("headers.") && !flag(asked, "parse.headers")) {
+                warnings.accept(property + " has no effect without parse.headers=true.");
+            }
+        }
+    }
+
+    /** The escapes of {@code kq consume -f}, for ASCII. Any other backslash stays. */
+    private static String unescaped(String separator) {
+        return ESCAPE.matcher(separator)
+                .replaceAll(
+                        escape -> {
+                            String code = escape.group(1);
+                            char character =
+                                    code.length() > 1
+                                            ? (char) Integer.parseInt(code.substring(1), 16)
+                                            : "\n\r\t\0\\".charAt("nrt0\\".indexOf(code));
+                            return Matcher.quoteReplacement(String.valueOf(character));
+                        });
     }
 
     private static String filled(Map<String, String> asked, String property, String otherwise) {

@@ -1,12 +1,16 @@
 package io.kq.cli.shell;
 
+import io.kq.cli.failure.CommandFailure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options of every command. Accepted before and after the command's name. */
 public final class GlobalOptions {
+
+    private static final String TIMEOUT_VARIABLE = "KQ_REQUEST_TIMEOUT";
 
     @Option(
             names = {"-b", "--bootstrap-server"},
@@ -66,6 +70,11 @@ public final class GlobalOptions {
     /** Whether {@link #requestTimeout} is the command's default, and was not typed. */
     boolean timeoutImplied;
 
+    /** The value of {@code --output} as it was typed. */
+    public @Nullable String output() {
+        return output;
+    }
+
     public boolean verbose() {
         return verbose;
     }
@@ -86,6 +95,19 @@ public final class GlobalOptions {
             words.addAll(List.of("--request-timeout", requestTimeout));
         }
         return words;
+    }
+
+    /** Takes the variable as if it had been typed, unless the option was. */
+    void takeRequestTimeoutFrom(Map<String, String> environment) {
+        String time = environment.getOrDefault(TIMEOUT_VARIABLE, "");
+        if (time.isBlank() || (requestTimeout != null && !timeoutImplied)) {
+            return;
+        }
+        if (Quantity.duration(TIMEOUT_VARIABLE, time).isZero()) {
+            throw CommandFailure.usage(TIMEOUT_VARIABLE + " must be greater than 0");
+        }
+        requestTimeout = time;
+        timeoutImplied = false;
     }
 
     /** For a command whose requests take longer than most. */

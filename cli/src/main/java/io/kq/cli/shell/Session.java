@@ -86,6 +86,7 @@ public final class Session implements AutoCloseable {
             Map<String, String> properties,
             OutputFormat... formats) {
         OutputFormat format = format(options, Set.copyOf(Arrays.asList(formats)));
+        options.takeRequestTimeoutFrom(shell.terminal().environment());
         ClientSettings settings = ClientSettings.resolve(options, properties, shell);
         Session session = new Session(shell, options, settings, format);
         if (options.verbose) {

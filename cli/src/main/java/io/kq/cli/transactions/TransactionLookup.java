@@ -2,6 +2,7 @@ package io.kq.cli.transactions;
 
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Session;
+import io.kq.cli.shell.ShellWord;
 import io.kq.client.KqAdmin;
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.TransactionDescription;
@@ -80,7 +81,6 @@ public final class TransactionLookup {
 
     /** A command about an id, quoted for a shell. */
     public static String command(String verb, String id) {
-        String word = id.matches("\\w[\\w.:-]*") ? id : "'" + id.replace("'", "'\\''") + "'";
-        return "kq transactions " + verb + " --transactional-id " + word;
+        return "kq transactions " + verb + " --transactional-id " + ShellWord.of(id);
     }
 }

@@ -83,7 +83,12 @@ class ConsumeCommandTest {
     @Test
     void startsAtTheLatestRecord() {
         assertThat(run("--until-end").out()).isEmpty();
-        assertThat(run("--until-end").err()).isEqualTo("Processed a total of 0 messages\n");
+        assertThat(run("--until-end").err())
+                .isEqualTo(
+                        """
+                        Processed a total of 0 messages
+                          next: it started at the end; add --from-beginning to read the stored records
+                        """);
     }
 
     @Test

@@ -112,6 +112,52 @@ class ProduceInputTest {
     }
 
     @Test
+    void propertyWithoutEffectIsReported() {
+        assertThat(run("--property key.separator=:", "k:v\n").err())
+                .contains("key.separator has no effect without parse.key=true");
+        assertThat(run("--property headers.separator=;", "k:v\n").err())
+                .contains("headers.separator has no effect without parse.headers=true");
+        assertThat(run("--key-separator : --property key.separator==", "k:v\n").err())
+                .contains("key.separator has no effect beside --key-separator");
+        assertThat(run("--property parse.key=true --property key.separator=:", "k:v\n").err())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --key-separator \\t | k\tv
+                    -K \\x3d | k=v
+                    -K= -p 0 -z lz4 | k=v
+                    -K: | k:v
+                    -K \\ | k\\v
+                    -k k | v
+                    --property parse.key=true --property key.separator=\\t | k\\tv
+                    """)
+    void keyIsSplitOffAsKcatOrKafkaWould(String options, String line) {
+        CommandRun run = run(options, line + "\n");
+
+        assertThat(run.exitCode()).as(run.err()).isZero();
+        assertThat(records()).containsExactly("k=v");
+    }
+
+    @Test
+    void habitsFromKcatAndRpkWorkOrNameKqsOption() {
+        assertThat(run("", "a\nb\n").exitCode()).isZero();
+        CommandRun.Setting kq = CommandRun.against(cluster);
+
+        assertThat(kq.run("consume t --brokers 127.0.0.1:9092 -p 0 -e -c 1 --from-beginning").out())
+                .isEqualTo("a\n");
+        assertThat(kq.run("consume t -o start").err()).contains("--from-beginning");
+        assertThat(kq.run("consume t --until-end").err()).contains("add --from-beginning");
+        assertThat(kq.run("produce t hello").err()).contains("standard input");
+        assertThat(kq.run("topics --list --brokers x").err())
+                .contains("did you mean: --bootstrap-server");
+    }
+
+    @Test
     void rawKeepsEveryByte() {
         long seed = Long.getLong("kq.seed", 1);
         RandomSource random = RandomSource.seeded(seed);

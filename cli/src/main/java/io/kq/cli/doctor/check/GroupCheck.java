@@ -5,6 +5,7 @@ import io.kq.cli.doctor.facts.GroupFacts;
 import io.kq.cli.doctor.facts.Learned;
 import io.kq.cli.doctor.facts.TransactionFacts;
 import io.kq.cli.shell.Quantity;
+import io.kq.cli.shell.ShellWord;
 import io.kq.client.admin.GroupDescription;
 import io.kq.protocol.TopicPartition;
 import java.time.Duration;
@@ -88,7 +89,7 @@ final class GroupCheck {
 
     private static Finding finding(GroupDescription group, Unread unread) {
         String name = group.listing().group();
-        String look = "kq groups --describe --group " + name + " -o wide";
+        String look = "kq groups --describe --group " + ShellWord.of(name) + " -o wide";
         String where =
                 Words.count(unread.records(), "record")
                         + " of "
@@ -108,7 +109,7 @@ final class GroupCheck {
             return Finding.note(
                     problem,
                     "The group appears to be unused.",
-                    "kq groups --delete --group " + name + " (if it is unused)");
+                    "kq groups --delete --group " + ShellWord.of(name) + " (if it is unused)");
         }
         return new Finding(
                 unread.records() > LEFT_MAX ? Severity.WARNING : Severity.NOTE,
