@@ -122,6 +122,22 @@ public record Plan(
                 clients);
     }
 
+    /** The same for producers that give a write up after {@code timeout}, whatever the profile. */
+    Plan withDeliveryTimeout(Duration timeout) {
+        return new Plan(
+                bootstrap,
+                topic,
+                partitions,
+                replicas,
+                minIsr,
+                assignments,
+                configs,
+                writers,
+                pause,
+                timeout,
+                new ClientProfile(profile.tls(), profile.login(), true, profile.slowdown()));
+    }
+
     /** How a client reaches some of the nodes. */
     public ClientConfig client(List<String> nodes, String name, Duration requestTimeout) {
         return profile.client(nodes, name, requestTimeout);

@@ -41,6 +41,7 @@ public final class Workload implements AutoCloseable {
     private final List<Writer> writers = new ArrayList<>();
     private final List<Reader> readers = new ArrayList<>();
     private final List<ExecutorService> readerThreads = new ArrayList<>();
+    private @Nullable Duration shortDeliveryTimeout;
     private volatile boolean stopped;
     private volatile boolean suspended;
     private volatile @Nullable Reader tailing;
@@ -59,6 +60,14 @@ public final class Workload implements AutoCloseable {
         observer = new Observer(plan, history, questions);
         offsets = new OffsetWatch(plan, history, questions);
         group = new Group(plan, clients, history, progress, questions);
+    }
+
+    /**
+     * Adds an idempotent producer that gives its writes up after {@code deliveryTimeout}. They are
+     * in the history, but not in {@link #counts}, because some are meant to fail. Before the start.
+     */
+    public void addProducerWithTimeout(Duration deliveryTimeout) {
+        shortDeliveryTimeout = deliveryTimeout;
     }
 
     /** Makes the topic, waits until all its replicas are in sync, and starts everybody. */
@@ -83,8 +92,18 @@ public final class Workload implements AutoCloseable {
                     new Writer(
                             number, plan.writers().get(number), plan, clients, history, progress);
             writers.add(writer);
-            writer.start();
         }
+        if (shortDeliveryTimeout != null) {
+            writers.add(
+                    new Writer(
+                            writers.size(),
+                            Event.Acks.ALL,
+                            plan.withDeliveryTimeout(shortDeliveryTimeout),
+                            clients,
+                            history,
+                            new Progress(plan.partitions())));
+        }
+        writers.forEach(Writer::start);
         Reader tail = reader("tail");
         read("tail", () -> tail.follow(() -> stopped));
         Reader again = reader("again");

@@ -40,6 +40,18 @@ class WriterHistoryCheckTest {
     }
 
     @Test
+    void catchesAGivenUpWriteBehindALaterOne() {
+        assertThat(breaks("I2", afterGivingUpA().written(B, 0).finish(B, A).check()))
+                .contains("0-0 at offset 1", "was sent before 0-1");
+        isGood(afterGivingUpA().written(B, 1).finish(A, B).check());
+        isGood(afterGivingUpA().written(B, 0).finish(B).check());
+    }
+
+    private HandMadeHistory afterGivingUpA() {
+        return history().sent(A).failed(A, false, "DEADLINE_EXCEEDED");
+    }
+
+    @Test
     void catchesAGapInTheSequences() {
         Verdict verdict =
                 history()

@@ -51,6 +51,11 @@ final class Deviations {
 
     /** Adds what a schedule and the environment change outside the cluster's configuration. */
     void addConditions(Schedule schedule) {
+        add(
+                "clients",
+                "one producer has a delivery timeout of "
+                        + Workloads.SHORT_DELIVERY_TIMEOUT.toSeconds()
+                        + " s");
         if (schedule.has(Feature.SHORT_TIMEOUTS)) {
             add("clients", "shorter request, delivery and session timeouts");
         }

@@ -39,6 +39,11 @@ final class Workloads implements AutoCloseable {
                     Feature.KAFKA_CONSUMER,
                     KafkaClients.CONSUMER);
 
+    /**
+     * Shorter than a failover, so that one producer gives up writes that are still on their way.
+     */
+    static final Duration SHORT_DELIVERY_TIMEOUT = Duration.ofSeconds(2);
+
     private final Schedule schedule;
     private final Testbed testbed;
     private final ClusterUnderLoad load;
@@ -56,6 +61,7 @@ final class Workloads implements AutoCloseable {
                         .withMinIsr(schedule.has(Feature.MIN_ISR_1) ? 1 : 2)
                         .withProfile(testbed.application().withSlowdown(3 + weight()));
         load = new ClusterUnderLoad(testbed.directory(), testbed.cluster(), plan);
+        load.workload().addProducerWithTimeout(SHORT_DELIVERY_TIMEOUT);
         watch = new ProgressWatch(plan.bootstrap(), plan.profile());
     }
 

@@ -1,10 +1,14 @@
 package io.kq.client.batch;
 
+import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicPartition;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
@@ -14,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets the partitions of an idempotent producer their identities: one for all, and a new one for
- * each that has spent its own. On the loop.
+ * Gets the partitions of an idempotent producer their identities. All start with the same one, and
+ * each continues by its own {@link ProducerEpochs}. On the loop.
  */
 final class IdentitySupply {
 
@@ -31,6 +35,12 @@ final class IdentitySupply {
     private final ProducerIds ids;
     private final Set<PartitionSender> active;
     private final Runnable stir;
+
+    /**
+     * Outlives a topic's disappearance. The topic can return with its log, where a reused epoch
+     * would have new records acknowledged as duplicates.
+     */
+    private final Map<TopicPartition, ProducerEpochs> epochs = new HashMap<>();
 
     private @Nullable ProducerIdentity shared;
     private boolean sharedAsked;
@@ -55,17 +65,45 @@ final class IdentitySupply {
         this.stir = stir;
     }
 
+    ProducerEpochs epochsOf(TopicPartition partition) {
+        return epochs.computeIfAbsent(partition, first -> new ProducerEpochs());
+    }
+
     /** Now if there is one for it; else it is asked for. */
     void giveTo(PartitionSender partition) {
-        if (partition.identityIsSpent()) {
-            if (partition.askIdentity()) {
-                askFor(partition);
-            }
-        } else if (shared != null) {
-            partition.setIdentity(shared);
-        } else {
-            askShared();
+        if (partition.hasNumberedBatch()) {
+            // Its outcome decides whether the id must be kept.
+            return;
         }
+        ProducerEpochs own = epochsOf(partition.id());
+        switch (own.nextStep()) {
+            case SHARED_ID -> {
+                if (shared != null) {
+                    partition.setIdentity(own.start(shared));
+                } else {
+                    askShared();
+                }
+            }
+            case NEXT_EPOCH -> partition.setIdentity(own.raise());
+            case NEW_ID -> {
+                ProducerIdentity offered = own.offered();
+                if (offered != null) {
+                    partition.setIdentity(own.start(offered));
+                } else if (own.beginRequest()) {
+                    askFor(own);
+                }
+            }
+            case EXHAUSTED -> partition.numbersRefused(exhausted(partition), clock.nanoTime());
+        }
+    }
+
+    private static RejectedException exhausted(PartitionSender partition) {
+        return new RejectedException(
+                ErrorCode.FENCED_PRODUCER_EPOCH,
+                "So many batches in a row have failed in "
+                        + partition.id()
+                        + " that this producer has no epoch left to keep them from being stored"
+                        + " behind later records. Create a new producer.");
     }
 
     /** For the one that all partitions begin with, unless that was done. */
@@ -82,9 +120,9 @@ final class IdentitySupply {
                 });
     }
 
-    private void askFor(PartitionSender partition) {
+    private void askFor(ProducerEpochs own) {
         if (!closed) {
-            askIdentity(partition::setIdentity, () -> askFor(partition));
+            askIdentity(own::offer, () -> askFor(own));
         }
     }
 

@@ -56,11 +56,11 @@ final class PartitionSender {
     /** Whether nothing is sent until all attempts under way have ended. */
     private boolean settling;
 
-    /** Who numbers what is sent first from now on; null: to be given by the cluster. */
+    /** Who numbers what is sent first from now on; null: to be given by {@link #setIdentity}. */
     private @Nullable ProducerIdentity identity;
 
-    private boolean identityIsSpent;
-    private boolean identityAsked;
+    /** Not consulted in a transaction, whose coordinator assigns the epochs. */
+    private final ProducerEpochs epochs;
 
     /**
      * Whether the broker has acknowledged something under {@link #identity}. Until then one batch
@@ -86,12 +86,14 @@ final class PartitionSender {
             UUID topicId,
             PartitionQueue queue,
             ProducerSettings settings,
+            ProducerEpochs epochs,
             Environment environment,
             long nowNanos) {
         this.topic = topic;
         this.topicId = topicId;
         this.queue = queue;
         this.settings = settings;
+        this.epochs = epochs;
         this.environment = environment;
         this.retries = new SendRetries(settings.idempotent(), nowNanos);
         this.patience = new Patience(settings.deliveryTimeout(), nowNanos);
@@ -142,22 +144,13 @@ final class PartitionSender {
         return settings.idempotent() && identity == null;
     }
 
-    /** Whether the next identity must be one under which this partition never wrote. */
-    boolean identityIsSpent() {
-        return identityIsSpent;
-    }
-
-    /** Whether one is to be asked for now: once each time it is wanted. */
-    boolean askIdentity() {
-        boolean first = !identityAsked;
-        identityAsked = true;
-        return first;
+    /** Whether a batch that has its sequence is still without an outcome. */
+    boolean hasNumberedBatch() {
+        return pending.stream().anyMatch(ProducerBatch::isNumbered);
     }
 
     void setIdentity(ProducerIdentity given) {
         identity = given;
-        identityAsked = false;
-        identityIsSpent = true;
         confirmed = false;
         nextSequence = 0;
     }
@@ -239,10 +232,22 @@ final class PartitionSender {
     void accepted(ProducerBatch batch, long baseOffset) {
         attemptEnded(batch, true);
         pending.remove(batch);
-        confirmed |= batch.isNumberedBy(identity);
+        if (!confirmed && batch.isNumberedBy(identity)) {
+            confirmIdentity();
+        }
         retries.onAcknowledged();
         lastRefusal = null;
         environment.acknowledge(this, batch, baseOffset);
+    }
+
+    /** The first batch of an identity goes alone, so no other has its sequence yet. */
+    private void confirmIdentity() {
+        epochs.onAcknowledged();
+        if (epochs.isIdWornOut()) {
+            identity = null;
+        } else {
+            confirmed = true;
+        }
     }
 
     /** The transport has a batch that nobody will answer. */
@@ -301,6 +306,9 @@ final class PartitionSender {
         } else if (settings.isTransactional()) {
             failForGood(batch, why);
         } else {
+            if (why.code() == ErrorCode.FENCED_PRODUCER_EPOCH) {
+                epochs.onSuperseded();
+            }
             gapFrom(0);
         }
     }
@@ -382,7 +390,12 @@ final class PartitionSender {
         long oldestNanos = patience.oldestNanos(nowNanos);
         Supplier<RejectedException> why = () -> patience.timedOut(leader.isKnown(), lastRefusal);
         while (!pending.isEmpty() && pending.get(0).createdNanos() - oldestNanos <= 0) {
-            failForGood(pending.get(0), why.get());
+            ProducerBatch expired = pending.get(0);
+            if (settings.idempotent() && !confirmed && expired.maybeWritten()) {
+                // Each such batch uses up an epoch, and they must last through a long outage.
+                retries.backOff(why.get(), nowNanos);
+            }
+            failForGood(expired, why.get());
         }
         failWaiting(oldestNanos, why);
     }
@@ -405,10 +418,10 @@ final class PartitionSender {
 
     /**
      * The batch fails. With idempotence its number stays empty, so what was numbered after it can
-     * never be taken as it is: it is numbered anew, by another identity, for a late copy of an old
-     * attempt must not fit into the new numbers. If this batch may have been written all the same,
-     * so may those after it whose outcome is unknown: sending them again could write them twice, so
-     * they fail with it.
+     * never be taken as it is: it is numbered anew, in a higher epoch, for a late copy of an old
+     * attempt must neither fit into the new numbers nor follow them. If this batch may have been
+     * written all the same, so may those after it whose outcome is unknown: sending them again
+     * could write them twice, so they fail with it.
      */
     private void failForGood(ProducerBatch batch, RejectedException why) {
         boolean unknown = batch.maybeWritten() || !why.definite();
@@ -416,6 +429,7 @@ final class PartitionSender {
         List<ProducerBatch> failed = new ArrayList<>();
         failed.add(batch);
         if (settings.idempotent() && unknown) {
+            epochs.onGivenUp();
             for (ProducerBatch later : pending.subList(index + 1, pending.size())) {
                 if (later.maybeWritten()) {
                     failed.add(later);
@@ -466,6 +480,9 @@ final class PartitionSender {
         pending.clear();
         for (ProducerBatch batch : all) {
             boolean unknown = batch.maybeWritten();
+            if (unknown) {
+                epochs.onGivenUp();
+            }
             if (batch.isSent()) {
                 environment.forget(batch);
                 attemptEnded(batch, false);

@@ -112,9 +112,17 @@ final class Sender implements ClusterListener {
                 topics.computeIfAbsent(topic.name(), name -> new ArrayList<>());
         long nowNanos = clock.nanoTime();
         for (PartitionQueue queue : queues) {
+            ProducerEpochs epochs =
+                    identities.epochsOf(new TopicPartition(topic.name(), queue.partition()));
             PartitionSender partition =
                     new PartitionSender(
-                            topic.name(), topic.topicId(), queue, settings, environment, nowNanos);
+                            topic.name(),
+                            topic.topicId(),
+                            queue,
+                            settings,
+                            epochs,
+                            environment,
+                            nowNanos);
             queue.onWake(() -> wake(partition));
             partition.leaderIs(topic.partitions().get(queue.partition()), nowNanos);
             partitions.add(partition);

@@ -1,5 +1,6 @@
 package io.kq.client.batch;
 
+import static io.kq.client.batch.SimulatedProducer.withDeliveryTimeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.client.batch.SimulatedProducer.Sent;
@@ -97,6 +98,33 @@ class ProducerSimulationTest {
                 });
     }
 
+    /** Odd seeds start shortly before the epoch at which a partition changes its producer id. */
+    @Test
+    void delayedRequestsNeverLandBehindLaterRecords() {
+        forSeeds(
+                seed -> {
+                    RandomSource random = RandomSource.seeded(seed * 43);
+                    ProducerSettings impatient =
+                            withDeliveryTimeout(Duration.ofMillis(100 + random.nextInt(200)));
+                    int firstEpoch = seed % 2 == 0 ? 0 : (1 << 14) - 1 - random.nextInt(4);
+                    SimulatedProducer producer =
+                            new SimulatedProducer(seed, PARTITIONS, impatient, firstEpoch);
+                    producer.cluster.setFaults(new SimulatedCluster.Faults(15, 50, 30, 20, 100));
+                    producer.cluster.setMessageBytesMax(500);
+                    producer.cluster.delayBatches(100);
+                    for (int round = 0; round < 8; round++) {
+                        sendAndDisturb(producer, random, 50);
+                        producer.run(Duration.ofMillis(random.nextInt(300)));
+                        if (random.nextInt(2) == 0) {
+                            producer.cluster.deliverDelayed();
+                        }
+                    }
+                    producer.finish(Duration.ofSeconds(60));
+                    producer.cluster.deliverDelayed();
+                    assertSound(producer);
+                });
+    }
+
     @Test
     void onlyTheRecordsThatTheTopicRejectsFail() {
         forSeeds(
@@ -128,25 +156,10 @@ class ProducerSimulationTest {
                 });
     }
 
-    private static ProducerSettings withDeliveryTimeout(Duration timeout) {
-        ProducerSettings base = SimulatedProducer.SETTINGS;
-        return new ProducerSettings(
-                base.acks(),
-                base.idempotent(),
-                base.linger(),
-                base.batchBytesMax(),
-                base.bufferBytesMax(),
-                base.blockMax(),
-                timeout,
-                base.requestTimeout(),
-                base.codec(),
-                "");
-    }
-
     private static void sendAndDisturb(SimulatedProducer producer, RandomSource random, int count) {
         for (int i = 0; i < count; i++) {
             String padding = "x".repeat(random.nextInt(60));
-            producer.send(random.nextInt(PARTITIONS), i + "-" + padding);
+            producer.send(random.nextInt(PARTITIONS), producer.all.size() + "-" + padding);
             if (random.nextInt(3) == 0) {
                 producer.run(Duration.ofMillis(random.nextInt(12)));
             }

@@ -58,6 +58,9 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private boolean withholdsResponses;
     private boolean deleted;
     private boolean hidden;
+    private short firstProducerEpoch;
+    private int delayedPerMille;
+    private final List<OutgoingBatch> delayed = new ArrayList<>();
 
     SimulatedCluster(ManualClock clock, ManualEventLoop loop, RandomSource random, int partitions) {
         this.clock = clock;
@@ -92,6 +95,30 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     /** Leaders keep appending batches but do not respond to them. */
     void withholdResponses() {
         withholdsResponses = true;
+    }
+
+    /** From now on, nodes keep this share of the batches until {@link #deliverDelayed}. */
+    void delayBatches(int perMille) {
+        delayedPerMille = perMille;
+    }
+
+    /** Forwards them to the current leaders, in any order. Nobody gets the responses. */
+    void deliverDelayed() {
+        while (!delayed.isEmpty()) {
+            OutgoingBatch batch = delayed.remove(random.nextInt(delayed.size()));
+            if (batch.bytes().remaining() <= messageBytesMax) {
+                logs[batch.partition()].appendIfValid(batch.bytes());
+            }
+        }
+    }
+
+    int delayedCount() {
+        return delayed.size();
+    }
+
+    /** The next producer id comes with this epoch, as if it had been in use for long. */
+    void setFirstProducerEpoch(int producerEpoch) {
+        firstProducerEpoch = (short) producerEpoch;
     }
 
     /** Produce streams that were ever opened. */
@@ -162,6 +189,12 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
         changed();
     }
 
+    /** The topic is back with its id and its logs, as after a revoked ACL is granted again. */
+    void showTopicAgain() {
+        deleted = false;
+        changed();
+    }
+
     private void changed() {
         version++;
         List.copyOf(watchers).forEach(each -> later(() -> tell(each)));
@@ -188,7 +221,8 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
                         result.completeExceptionally(
                                 new RejectedException(ErrorCode.QUORUM_LOST, "no quorum"));
                     } else {
-                        result.complete(new ProducerIdentity(nextProducerId++, (short) 0));
+                        result.complete(new ProducerIdentity(nextProducerId++, firstProducerEpoch));
+                        firstProducerEpoch = 0;
                     }
                 });
         return result;
@@ -325,6 +359,10 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             // What was on its way arrives even if the client has given the stream up, unless the
             // node had not read it by then.
             if (down[node] || (over && bytesPerSecond < Integer.MAX_VALUE)) {
+                return;
+            }
+            if (delayedPerMille > 0 && chance(delayedPerMille)) {
+                delayed.add(batch);
                 return;
             }
             if (chance(faults.linkBreak())) {

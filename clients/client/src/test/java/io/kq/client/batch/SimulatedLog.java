@@ -72,6 +72,15 @@ final class SimulatedLog {
         return new Outcome(baseOffset, false);
     }
 
+    /** For a batch whose sender no longer waits for the response. */
+    void appendIfValid(ByteBuffer batch) {
+        try {
+            append(batch);
+        } catch (RejectedException rejected) {
+            // The log is unchanged.
+        }
+    }
+
     /** Rejects values that start with {@link #INVALID}, and lists them unless there are many. */
     private static void requireValid(List<BatchRecord> records) {
         List<String> invalid = new ArrayList<>();

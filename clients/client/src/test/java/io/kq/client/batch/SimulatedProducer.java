@@ -74,8 +74,13 @@ final class SimulatedProducer {
     final List<Sent> all = new ArrayList<>();
 
     SimulatedProducer(long seed, int partitions, ProducerSettings settings) {
+        this(seed, partitions, settings, 0);
+    }
+
+    SimulatedProducer(long seed, int partitions, ProducerSettings settings, int firstEpoch) {
         RandomSource random = RandomSource.seeded(seed);
         cluster = new SimulatedCluster(clock, loop, random, partitions);
+        cluster.setFirstProducerEpoch(firstEpoch);
         ClusterView view =
                 new ClusterView(
                         loop,
@@ -96,6 +101,20 @@ final class SimulatedProducer {
         if (known.join() != partitions) {
             throw new AssertionError();
         }
+    }
+
+    static ProducerSettings withDeliveryTimeout(Duration timeout) {
+        return new ProducerSettings(
+                SETTINGS.acks(),
+                SETTINGS.idempotent(),
+                SETTINGS.linger(),
+                SETTINGS.batchBytesMax(),
+                SETTINGS.bufferBytesMax(),
+                SETTINGS.blockMax(),
+                timeout,
+                SETTINGS.requestTimeout(),
+                SETTINGS.codec(),
+                "");
     }
 
     Sent send(int partition, String value) {

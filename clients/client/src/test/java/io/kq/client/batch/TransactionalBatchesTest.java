@@ -90,6 +90,24 @@ class TransactionalBatchesTest {
     }
 
     @Test
+    void aDelayedBatchOfAnAbortedTransactionDoesNotFollowTheNextTransaction() {
+        SimulatedProducer producer = new SimulatedProducer(1, 1, SETTINGS);
+        begin(producer, 0);
+        producer.cluster.delayBatches(1000);
+        SimulatedProducer.Sent givenUp = producer.send(0, "given up");
+        producer.finish(MINUTE.multipliedBy(3));
+        assertThat(givenUp.failure).returns(false, RejectedException::definite);
+        producer.cluster.delayBatches(0);
+
+        begin(producer, 1);
+        List<String> values = send(producer, "next", 3);
+        producer.finish(MINUTE);
+        producer.cluster.deliverDelayed();
+
+        assertThat(producer.cluster.log(0).values()).isEqualTo(values);
+    }
+
+    @Test
     void aFencedBatchFailsInsteadOfStartingAgainAtSequenceZero() {
         SimulatedProducer producer = new SimulatedProducer(1, 1, SETTINGS);
         begin(producer, 5);

@@ -7,14 +7,12 @@ import static io.kq.system.history.WrittenValue.writer;
 import io.kq.system.check.ledger.FinalLog;
 import io.kq.system.check.ledger.Findings;
 import io.kq.system.check.ledger.Ledger;
-import io.kq.system.check.ledger.Writes;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * I2: what an idempotent producer wrote to a partition and got acknowledged lies there in the order
- * in which it was sent. What has an unknown outcome may belong to an older session of its producer
- * and is not judged.
+ * I2: an idempotent producer's records are in each partition in the order in which they were sent.
+ * That includes those that it has given up, which may be missing but never late.
  */
 final class ProducerOrder implements Rule {
 
@@ -37,9 +35,7 @@ final class ProducerOrder implements Rule {
         Map<Integer, Long> latest = new HashMap<>();
         for (long offset = Math.max(0, log.start()); offset < log.next(); offset++) {
             long value = log.value(offset);
-            if (!log.holds(offset)
-                    || ledger.writes().fate(value) != Writes.Fate.ACKED
-                    || !ledger.writes().isIdempotent(value)) {
+            if (!log.holds(offset) || !ledger.writes().isIdempotent(value)) {
                 continue;
             }
             Long before = latest.get(writer(value));
