@@ -44,6 +44,9 @@ public sealed interface TierCommit {
     /** Commits a manifest: a compare-and-set on the generation and the sequence. */
     record Publish(TopicIdPartition partition, int leaderEpoch, TierPointer next)
             implements TierCommit {
+        /** The epoch of a commit for a deleted topic, which has no leaders. */
+        public static final int DELETED_TOPIC = -1;
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.onPublish(this);

@@ -21,8 +21,9 @@ import java.util.UUID;
 
 /**
  * Fences the commits of tiered storage. Only a partition's leader, in its epoch, changes its
- * pointer, so a new leader's image has every commit of its predecessors. Pure but for the
- * generations that it takes from the turn.
+ * pointer, so a new leader's image has every commit of its predecessors. A deleted topic has no
+ * leaders, and any broker may commit its next manifest. Pure but for the generations that it takes
+ * from the turn.
  */
 public final class TierDecisions {
 
@@ -77,10 +78,9 @@ public final class TierDecisions {
 
         @Override
         public List<MetadataRecord> onPublish(TierCommit.Publish commit) {
-            requireLeader(commit.partition(), commit.leaderEpoch());
             TierPointer asked = commit.next();
             TierPointer current =
-                    tiers.pointer(commit.partition())
+                    replacedBy(commit)
                             .filter(pointer -> pointer.generation() == asked.generation())
                             .orElseThrow(() -> stale("tiering was turned off since the upload"));
             if (current.sequence() == asked.sequence()
@@ -98,6 +98,22 @@ public final class TierDecisions {
                 throw stale("the manifest ends before offset " + current.endOffset());
             }
             return recorded(new TierFact.Pointer(commit.partition(), next));
+        }
+
+        private Optional<TierPointer> replacedBy(TierCommit.Publish commit) {
+            if (commit.leaderEpoch() != TierCommit.Publish.DELETED_TOPIC) {
+                requireLeader(commit.partition(), commit.leaderEpoch());
+                return tiers.pointer(commit.partition());
+            }
+            FeatureLevel.require(
+                    FeatureLevel.METADATA_0_6,
+                    image.cluster().metadataVersion(),
+                    "Trimming an object of a deleted topic");
+            TierPointer kept = tiers.kept().pointers().get(commit.partition());
+            if (kept == null) {
+                throw stale("the deleted topic was restored or purged");
+            }
+            return Optional.of(kept);
         }
 
         @Override

@@ -53,6 +53,60 @@ public final class BatchFilter {
                 retained.cardinality());
     }
 
+    /**
+     * The rest of a batch, in the codec it has. Unlike the other results it covers fewer offsets.
+     * Each record keeps its offset and sequence.
+     *
+     * @param offset its new base offset, inside the batch
+     */
+    public static ByteBuffer startingAt(RecordReader records, long offset) {
+        RecordBatchHeader rest = rebased(records.header(), offset);
+        long maxTimestamp = rest.hasLogAppendTime() ? rest.maxTimestamp() : NO_TIMESTAMP;
+        ByteAppender plain = new ByteAppender(Math.max(rest.sizeBytes(), records.heldBytes()));
+        plain.setSize(RecordBatchHeader.SIZE_BYTES);
+        int count = 0;
+        records.rewind();
+        while (records.advance()) {
+            if (records.offset() >= offset) {
+                records.copyRebased(plain, offset);
+                maxTimestamp = Math.max(maxTimestamp, records.timestampMillis());
+                count++;
+            }
+        }
+        return count == 0
+                ? emptied(rest)
+                : batch(
+                        rest,
+                        compressed(plain, BatchCheck.codec(rest)),
+                        rest.attributes(),
+                        rest.baseTimestamp(),
+                        maxTimestamp,
+                        count);
+    }
+
+    private static RecordBatchHeader rebased(RecordBatchHeader header, long offset) {
+        int dropped = Math.toIntExact(offset - header.baseOffset());
+        // Sequences wrap to 0 after the largest int.
+        int sequence =
+                header.baseSequence() == RecordBatchHeader.NO_SEQUENCE
+                        ? RecordBatchHeader.NO_SEQUENCE
+                        : (header.baseSequence() + dropped) & Integer.MAX_VALUE;
+        return new RecordBatchHeader(
+                offset,
+                header.lengthBytes(),
+                header.leaderEpoch(),
+                header.magic(),
+                header.crc(),
+                header.attributes(),
+                header.lastOffsetDelta() - dropped,
+                header.baseTimestamp(),
+                header.maxTimestamp(),
+                header.producerId(),
+                header.producerEpoch(),
+                sequence,
+                header.recordCount());
+    }
+
     private static ByteAppender compressed(ByteAppender plain, CompressionCodec codec) {
         if (codec == CompressionCodec.NONE) {
             return plain;

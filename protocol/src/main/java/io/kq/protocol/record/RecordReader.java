@@ -34,6 +34,7 @@ public final class RecordReader {
     private int position;
     private int recordAt;
     private int offsetDeltaAt;
+    private int keyLengthAt;
     private int recordsRead;
     private int offsetDelta = ABSENT;
     private long timestampDelta;
@@ -173,6 +174,7 @@ public final class RecordReader {
             throw BatchCheck.corrupt("offset delta " + delta + " after " + offsetDelta);
         }
         offsetDelta = delta;
+        keyLengthAt = position;
         keyLength = readLength(recordEnd, ABSENT);
         keyAt = position;
         position += Math.max(0, keyLength);
@@ -352,6 +354,19 @@ public final class RecordReader {
         out.putByte(0);
         out.putVarlong(delta);
         out.write(bytes, offsetDeltaAt, rest);
+    }
+
+    /** Appends the current record with its offset as a difference to a later base offset. */
+    void copyRebased(ByteAppender out, long baseOffset) {
+        int delta = Math.toIntExact(offset() - baseOffset);
+        int rest = position - keyLengthAt;
+        int length = 1 + Varint.sizeOf(timestampDelta) + Varint.sizeOf(delta) + rest;
+        out.ensure((long) length + Varint.INT_BYTES_MAX);
+        out.putVarint(length);
+        out.putByte(0);
+        out.putVarlong(timestampDelta);
+        out.putVarint(delta);
+        out.write(bytes, keyLengthAt, rest);
     }
 
     private byte @Nullable [] copy(int from, int length) {

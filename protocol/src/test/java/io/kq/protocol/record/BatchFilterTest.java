@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -107,6 +108,37 @@ class BatchFilterTest {
             times.add(record.timestamp());
         }
         assertThat(times).containsExactly(1000L, 1019L);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRestOfABatchKeepsItsOffsetsAndSequencesForKafkasReader(CompressionCodec codec) {
+        ByteBuffer before = stamped(codec);
+        List<Record> all = new ArrayList<>();
+        kafkas(before).forEach(all::add);
+
+        for (int dropped = 1; dropped < all.size(); dropped++) {
+            DefaultRecordBatch rest =
+                    kafkas(BatchFilter.startingAt(RecordReader.open(before, BOUND), 700 + dropped));
+
+            assertThat(rest.baseOffset()).isEqualTo(700 + dropped);
+            assertThat(rest.lastOffset()).isEqualTo(kafkas(before).lastOffset());
+            assertThat(rest.lastSequence()).isEqualTo(kafkas(before).lastSequence());
+            assertThat(rest.compressionType()).isEqualTo(kafkas(before).compressionType());
+            assertThat(rest)
+                    .map(BatchFilterTest::fields)
+                    .isEqualTo(all.stream().skip(dropped).map(BatchFilterTest::fields).toList());
+        }
+    }
+
+    private static List<Object> fields(Record record) {
+        return Arrays.asList(
+                record.offset(),
+                record.sequence(),
+                record.timestamp(),
+                record.key(),
+                record.value(),
+                List.of(record.headers()));
     }
 
     @Test

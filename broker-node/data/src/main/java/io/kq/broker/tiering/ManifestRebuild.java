@@ -118,7 +118,7 @@ public final class ManifestRebuild {
     private void consider(StoredObject object) throws ObjectStoreException {
         if (!candidates.isEmpty()) {
             int order = BY_ATTEMPT.compare(object, candidates.get(0));
-            if (order < 0) {
+            if (order < 0 || (baseOf(object) > endOffset && isTrimmedCandidate(object))) {
                 return;
             }
             if (baseOf(object) > baseOf(candidates.get(0))) {
@@ -128,6 +128,19 @@ public final class ManifestRebuild {
             }
         }
         candidates.add(object);
+    }
+
+    /** A reclaim undoes a purge, and so needs the whole object if it is still there. */
+    private boolean isTrimmedCandidate(StoredObject object) throws ObjectStoreException {
+        for (StoredObject candidate : candidates) {
+            if (TierKeys.isTrimmedName(object.name(), candidate.name())
+                    && FoundObject.read(store, candidate)
+                            .filter(whole -> whole.entry().endOffset() > baseOf(object))
+                            .isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void appendCandidate(long nextBaseOffset) throws ObjectStoreException {

@@ -32,33 +32,48 @@ record ObjectRepair(LedLog log, StoredTier stored, boolean mayPad) {
         }
         List<LogSlice> slices = new ArrayList<>();
         try {
-            return read(object, slices)
+            Optional<LogBytes> batches = read(object, slices);
+            return batches.isPresent()
                     && log.compactedEndOffset() <= object.baseOffset()
-                    && upload(object, slices);
+                    && upload(object, batches.get(), slices);
         } finally {
             slices.forEach(LogSlice::close);
         }
     }
 
-    /** Replicas roll at different offsets, so the batches can be in several segments. */
-    private boolean read(TierEntry object, List<LogSlice> slices) throws IOException {
+    /**
+     * Replicas roll at different offsets, so the batches can be in several segments. The object can
+     * begin inside the first batch, if the records before were deleted.
+     */
+    private Optional<LogBytes> read(TierEntry object, List<LogSlice> slices) throws IOException {
         long offset = object.baseOffset();
-        int leftBytes = Math.toIntExact(object.sizeBytes());
+        long leftBytes = object.sizeBytes();
+        LogBytes batches = joined(slices);
         while (offset < object.endOffset() && leftBytes > 0) {
-            LogSlice slice = log.read(offset, object.endOffset(), leftBytes);
+            LogSlice slice = log.read(offset, object.endOffset(), Math.toIntExact(leftBytes));
             slices.add(slice);
-            if (slice.sizeBytes() == 0 || slice.baseOffset() != offset) {
-                return false;
+            if (slice.sizeBytes() == 0 || slice.baseOffset() > offset) {
+                return Optional.empty();
             }
             slice.verify();
+            if (slice.baseOffset() < offset) {
+                if (slices.size() > 1) {
+                    return Optional.empty();
+                }
+                TrimmedBatch first = TrimmedBatch.read(batches, 0, offset);
+                leftBytes += first.endPosition() - first.bytes().remaining();
+                batches = first.followedBy(batches);
+            }
             offset = slice.nextOffset();
             leftBytes -= slice.sizeBytes();
         }
-        return offset == object.endOffset() && leftBytes == 0;
+        return offset == object.endOffset() && leftBytes == 0
+                ? Optional.of(batches)
+                : Optional.empty();
     }
 
-    private boolean upload(TierEntry object, List<LogSlice> slices) throws IOException {
-        LogBytes batches = joined(slices);
+    private boolean upload(TierEntry object, LogBytes batches, List<LogSlice> slices)
+            throws IOException {
         BatchIndex index =
                 BatchIndex.of(batches, Math.toIntExact(object.sizeBytes()), object.baseOffset());
         List<AbortedTransaction> aborted =

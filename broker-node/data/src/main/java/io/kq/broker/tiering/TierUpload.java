@@ -137,9 +137,7 @@ final class TierUpload {
                         log.id());
                 LogBytes batches = bytesOf(slice);
                 BatchIndex index = indexOf(slice, batches);
-                if (base < end && end > pointer.startOffset()) {
-                    addRestOfPlaceholder(log, slice);
-                } else {
+                if (base == end || !addRestOfBatch(log, slice)) {
                     add(
                             batches,
                             index.with(
@@ -160,24 +158,35 @@ final class TierUpload {
     }
 
     /**
-     * Replicas compact independently, so one's placeholder can span the end of another's upload. A
-     * topic that was compacted gets here if it was tiered before its {@link CompactionReports}.
+     * Adds the part of the first batch that the tier lacks. At the tier's start, the other part is
+     * deleted and may be purged. Elsewhere it is a placeholder: replicas compact independently, so
+     * one's can span the end of another's upload. A topic that was compacted gets there if it was
+     * tiered before its {@link CompactionReports}.
+     *
+     * @return false if the batch must be uploaded whole
      */
-    private void addRestOfPlaceholder(LedLog log, LogSlice slice) throws IOException {
+    private boolean addRestOfBatch(LedLog log, LogSlice slice) throws IOException {
         ByteBuffer start = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
         slice.read(0, start);
         RecordBatchHeader first = RecordBatchHeader.read(start, 0);
-        long end = endOffset;
-        if (!first.isPlaceholder()) {
-            throw new DamagedObjectException("the tier ends inside a batch, at offset " + end);
+        if (endOffset > pointer.startOffset() && !first.isPlaceholder()) {
+            throw new DamagedObjectException(
+                    "the tier ends inside a batch, at offset " + endOffset);
+        }
+        ByteBuffer rest;
+        try {
+            rest = TrimmedBatch.read(bytesOf(slice), 0, endOffset).bytes();
+        } catch (DamagedObjectException malformed) {
+            // Brokers do not parse every batch, and such a one must not stop the uploads.
+            return false;
         }
         addBatch(
-                BatchFilter.placeholder(
-                        end, first.lastOffset(), first.leaderEpoch(), first.replacesMarker()),
+                rest,
                 slice.abortedTransactions().stream()
                         .filter(aborted -> aborted.firstOffset() < first.nextOffset())
                         .toList(),
                 producersAt(log, first.nextOffset()));
+        return true;
     }
 
     private static BatchIndex indexOf(LogSlice slice, LogBytes batches) throws IOException {

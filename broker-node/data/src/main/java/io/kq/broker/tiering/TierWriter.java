@@ -63,7 +63,7 @@ final class TierWriter {
     private final RetentionChanges retentionChanges = new RetentionChanges();
     private TierSweep sweep;
     private SweepLimit sweepLimit;
-    private PurgeSweep purge;
+    private volatile PurgeSweep purge;
     private SoftReference<StoredTier> cache = new SoftReference<>(null);
     private volatile @Nullable Pending pending;
     private @Nullable Moment retainedAt;
@@ -113,7 +113,9 @@ final class TierWriter {
 
     /** Any thread. */
     Optional<String> copyProblem() {
-        return audit.problem().filter(any -> services.image().get().brokerConfigs().backsUp());
+        return purge.problem()
+                .or(audit::problem)
+                .filter(any -> services.image().get().brokerConfigs().backsUp());
     }
 
     /** Any thread. */
@@ -296,6 +298,9 @@ final class TierWriter {
         }
         if (services.image().get().brokerConfigs().backsUp() && !backup.isRewriting()) {
             auditAndPurge(topic, pointer, known.startOffset(), now);
+            if (pending != null) {
+                return;
+            }
         }
         if (backup.isRewriting()) {
             rewrite(topic, pointer, localStart, now);
@@ -335,7 +340,10 @@ final class TierWriter {
         }
         long purgedEnd = backup.purgedEnd(pointer);
         if (purgedEnd <= manifestStart && purge.isDue(purgedEnd, now) && ownership.check(now)) {
-            purge.step(stored(pointer), pointer, now);
+            Optional<Manifest> next = purge.step(stored(pointer), pointer, topic.name(), now);
+            if (next.isPresent()) {
+                replaceManifest(next.get(), pointer, now);
+            }
         }
     }
 
@@ -458,12 +466,16 @@ final class TierWriter {
         Optional<Manifest> rebuilt =
                 repair.advance(attempt(pointer), services.config().pageEntries(), now);
         if (rebuilt.isPresent() && ownership.check(now)) {
-            StoredTier stored = stored(pointer);
-            TierUpload upload =
-                    new TierUpload(stored, pointer, rebuilt.get(), attempt(pointer), now.millis());
-            publish(stored, upload, pointer, OptionalLong.empty(), now);
+            replaceManifest(rebuilt.get(), pointer, now);
             repair.end();
         }
+    }
+
+    private void replaceManifest(Manifest next, TierPointer pointer, Moment now)
+            throws IOException {
+        StoredTier stored = stored(pointer);
+        TierUpload upload = new TierUpload(stored, pointer, next, attempt(pointer), now.millis());
+        publish(stored, upload, pointer, OptionalLong.empty(), now);
     }
 
     private TierKeys.Attempt attempt(TierPointer after) {

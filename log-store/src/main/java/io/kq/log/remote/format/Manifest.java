@@ -44,6 +44,11 @@ public record Manifest(
         return new Manifest(keys, topic, 0, 0, startOffset, List.of(), List.of());
     }
 
+    /** The same with the sequence 0, which says that no stored manifest has these entries. */
+    public Manifest unnumbered() {
+        return new Manifest(keys, topic, 0, writtenAtMillis, startOffset, epochs, entries);
+    }
+
     /** Exclusive. */
     public long endOffset() {
         return entries.isEmpty() ? startOffset : entries.get(entries.size() - 1).endOffset();
@@ -80,14 +85,18 @@ public record Manifest(
         return found;
     }
 
-    /** Whether the object or page with this name belongs to it. */
+    /**
+     * Whether the object or page with this name belongs to it, or is such an object's trimmed copy.
+     */
     public <X extends Exception> boolean references(String name, Pages<X> pages) throws X {
         long offset = TierKeys.baseOffsetOf(name).orElse(-1);
         Optional<TierEntry> found = containing(entries, offset);
         while (found.isPresent() && found.get().isPage() && !found.get().name().equals(name)) {
             found = containing(pages.read(found.get()), offset);
         }
-        return found.isPresent() && found.get().name().equals(name);
+        return found.map(TierEntry::name)
+                .filter(listed -> listed.equals(name) || TierKeys.isTrimmedName(name, listed))
+                .isPresent();
     }
 
     private static Optional<TierEntry> containing(List<TierEntry> entries, long offset) {

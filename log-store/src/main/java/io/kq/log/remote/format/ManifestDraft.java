@@ -1,5 +1,6 @@
 package io.kq.log.remote.format;
 
+import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,16 @@ public final class ManifestDraft {
             }
         }
         epochs.removeIf(epoch -> epoch.startOffset() >= offset);
+    }
+
+    /** Replaces the object that has the start offset. A page that lists it is unfolded. */
+    public <X extends Exception> void replaceFirst(TierEntry object, Pages<X> pages) throws X {
+        while (entries.get(0).isPage()) {
+            entries.addAll(0, pages.read(entries.remove(0)));
+        }
+        Invariant.checkEqual(
+                entries.get(0).endOffset(), object.endOffset(), "old == new object's end", object);
+        entries.set(0, object);
     }
 
     /** The draft so far, without new pages and under the sequence of the manifest before. */

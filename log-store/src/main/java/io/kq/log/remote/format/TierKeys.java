@@ -90,6 +90,21 @@ public record TierKeys(TopicIdPartition partition, long generation) {
                 && sequenceOf(name).isPresent();
     }
 
+    /** The name of an object's copy that lacks the records before an offset. */
+    public static String trimmedName(String objectName, long baseOffset) {
+        return padded(baseOffset) + objectName.substring(objectName.indexOf('-'));
+    }
+
+    /**
+     * Whether a name is that of a trimmed copy of an object, given that its base offset is before
+     * that object's end.
+     */
+    public static boolean isTrimmedName(String name, String objectName) {
+        return hasRecords(objectName)
+                && name.compareTo(objectName) > 0
+                && name.equals(trimmedName(objectName, baseOffsetOf(name).orElse(0)));
+    }
+
     /** The sequence in a name; empty for a name that kq does not write. */
     public static OptionalLong sequenceOf(String name) {
         OptionalLong ofEntry = number(ENTRY, name, 2);

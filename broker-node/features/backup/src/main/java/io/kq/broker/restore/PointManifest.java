@@ -1,6 +1,7 @@
 package io.kq.broker.restore;
 
 import io.kq.broker.tiering.ManifestRebuild;
+import io.kq.broker.tiering.ObjectTrim;
 import io.kq.broker.tiering.StoredTier;
 import io.kq.log.remote.ObjectListing;
 import io.kq.log.remote.ObjectStore;
@@ -93,7 +94,8 @@ record PointManifest(ObjectStore store, TierKeys keys, String topic, TierPointer
         ManifestDraft draft = new ManifestDraft(manifest);
         draft.startAt(known.startOffset(), stored);
         draft.endAt(manifest.objectAt(cutOffset - 1, stored).orElseThrow().endOffset(), stored);
-        return draft.unpaged();
+        Manifest listed = draft.unpaged();
+        return new ObjectTrim(stored).resolve(listed, listed.startOffset());
     }
 
     private static long sequenceOf(String name) {

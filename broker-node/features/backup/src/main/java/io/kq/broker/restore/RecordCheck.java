@@ -1,6 +1,7 @@
 package io.kq.broker.restore;
 
 import io.kq.log.io.LogBytes;
+import io.kq.log.remote.ObjectBytes;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.BatchIndex;

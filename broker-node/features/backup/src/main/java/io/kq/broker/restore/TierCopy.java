@@ -1,6 +1,7 @@
 package io.kq.broker.restore;
 
 import io.kq.broker.tiering.StoredTier;
+import io.kq.log.remote.ObjectBytes;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;

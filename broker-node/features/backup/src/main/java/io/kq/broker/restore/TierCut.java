@@ -6,6 +6,7 @@ import io.kq.log.producer.AbortedTransaction;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerState;
 import io.kq.log.producer.ProducerTable;
+import io.kq.log.remote.ObjectBytes;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;

@@ -185,13 +185,19 @@ final class MistakeScenario {
     private void purge(TopicModel topic) throws InterruptedException {
         undo(repairs);
         cluster.run(Duration.ofMinutes(5));
-        cluster.purge(topic);
-        if (topic.purgedEnd == topic.records.size()) {
-            cluster.run(Duration.ofMinutes(20));
-            assertThat(cluster.objectsWith(topic, random.nextInt(1 + topic.records.size())))
-                    .as("a purge erases")
-                    .isEmpty();
+        if (random.nextInt(4) > 0) {
+            cluster.deleteRecords(topic, random.nextInt(1 + topic.records.size()));
         }
+        cluster.purge(topic);
+        // Without a leader, another broker's sweep must finish the purge.
+        boolean deletes = !topic.equals(cluster.jobs) && random.nextInt(3) == 0;
+        if (deletes) {
+            cluster.run(ModelCluster.TICK.multipliedBy(random.nextInt(3)));
+            cluster.delete(topic);
+        }
+        trace.add("purged to " + topic.purgedEnd + (deletes ? " and deleted" : ""));
+        cluster.run(Duration.ofMinutes(20));
+        assertThat(cluster.purgedOffsetsInBucket(topic)).as("a purge erases").isEmpty();
     }
 
     /** Removes or truncates the newest object that has some local record. */

@@ -49,6 +49,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** A node with the continuous backup, and the model beside it. Each operation changes both. */
 final class ModelCluster implements AutoCloseable {
@@ -83,7 +84,7 @@ final class ModelCluster implements AutoCloseable {
         List<MetadataRecord> first =
                 List.of(
                         new ClusterCreated("model", clock.epochMillis(), 1, 0),
-                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_5),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_6),
                         new FeatureLevelChanged(FeatureLevel.DEFAULTS, createdAtLevel),
                         new GroupConfigChanged(
                                 SimulatedQueue.GROUP, "share.delivery.delay.ms", Optional.of("0")));
@@ -300,6 +301,13 @@ final class ModelCluster implements AutoCloseable {
                                                         node.bucket.bytes(key),
                                                         StandardCharsets.ISO_8859_1)
                                                 .contains(value))
+                .toList();
+    }
+
+    List<Long> purgedOffsetsInBucket(TopicModel topic) {
+        return LongStream.range(0, topic.purgedEnd)
+                .filter(offset -> !objectsWith(topic, offset).isEmpty())
+                .boxed()
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.kq.broker.tiering.StoredTier;
 import io.kq.log.producer.AbortedTransaction;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.remote.MemoryObjectStore;
+import io.kq.log.remote.ObjectBytes;
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.format.BatchIndex;
 import io.kq.log.remote.format.FooterCodec;

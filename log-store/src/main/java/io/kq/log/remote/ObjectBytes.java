@@ -1,12 +1,10 @@
-package io.kq.broker.restore;
+package io.kq.log.remote;
 
 import io.kq.log.io.LogBytes;
-import io.kq.log.remote.ObjectStore;
-import io.kq.log.remote.ObjectStoreException;
 import java.nio.ByteBuffer;
 
 /** The batches of an object, downloaded in windows. One thread at a time; blocking. */
-final class ObjectBytes implements LogBytes {
+public final class ObjectBytes implements LogBytes {
 
     private static final int REQUEST_BYTES = 2 << 20;
 
@@ -16,7 +14,7 @@ final class ObjectBytes implements LogBytes {
     private byte[] window = new byte[0];
     private long windowPosition;
 
-    ObjectBytes(ObjectStore store, String key, long size) {
+    public ObjectBytes(ObjectStore store, String key, long size) {
         this.store = store;
         this.key = key;
         this.size = size;
