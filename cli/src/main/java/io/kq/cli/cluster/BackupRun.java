@@ -112,7 +112,8 @@ final class BackupRun {
                                                 at.offset(),
                                                 at.leaderEpoch().orElse(-1),
                                                 at.metadata(),
-                                                at.committedAt().toEpochMilli()));
+                                                at.committedAt().toEpochMilli(),
+                                                at.author()));
                             }
                         });
         return offsets;

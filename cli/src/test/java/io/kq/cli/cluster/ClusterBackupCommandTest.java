@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.cli.fake.CommandRun;
 import io.kq.cli.fake.FakeCluster;
+import io.kq.client.admin.GroupDescription;
+import io.kq.client.admin.GroupListing;
+import io.kq.protocol.TopicPartition;
 import io.kq.protocol.backup.BackupFile;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,5 +46,28 @@ class ClusterBackupCommandTest {
         assertThat(run.err())
                 .contains("no/kq.backup cannot be written")
                 .contains("next: choose another file");
+    }
+
+    @Test
+    void recordsWhoWroteAnOffset() throws IOException {
+        cluster.addTopic("trucks", 1);
+        GroupDescription.Offset commit =
+                new GroupDescription.Offset(0, OptionalInt.empty(), "", Instant.EPOCH, "CLIENT");
+        cluster.groups()
+                .put(
+                        new GroupDescription(
+                                new GroupListing("readers", "consumer", "Empty", 0, 0),
+                                1,
+                                "",
+                                "uniform",
+                                List.of(),
+                                new TreeMap<>(Map.of(new TopicPartition("trucks", 0), commit))));
+        Path file = directory.resolve("kq.backup");
+
+        assertThat(CommandRun.against(cluster).run("cluster backup " + file).exitCode()).isZero();
+
+        assertThat(BackupFile.read(file).groups().get(0).offsets().values())
+                .extracting(ClusterBackup.Offset::author)
+                .containsExactly("CLIENT");
     }
 }

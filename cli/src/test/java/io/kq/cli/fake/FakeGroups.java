@@ -55,6 +55,10 @@ public final class FakeGroups {
                 new GroupDescription(listing, 1, "m1 joined", protocol, members, new TreeMap<>()));
     }
 
+    public void put(GroupDescription group) {
+        groups.put(group.listing().group(), group);
+    }
+
     List<GroupListing> list() {
         return groups.values().stream().map(GroupDescription::listing).toList();
     }

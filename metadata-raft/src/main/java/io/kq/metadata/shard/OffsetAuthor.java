@@ -5,8 +5,8 @@ import io.kq.metadata.record.FeatureLevel;
 /** Who has written a committed offset, so that a mirror knows which ones it may replace. */
 public enum OffsetAuthor {
     /**
-     * Not recorded: below {@code metadata.version} 9, in a backup that a client wrote, and for a
-     * client's commit in a topic that was never mirrored.
+     * Not recorded: below {@code metadata.version} 9, in a backup that a client before 0.6.0 wrote,
+     * and for a client's commit in a topic that was never mirrored.
      */
     UNKNOWN,
     CLIENT,

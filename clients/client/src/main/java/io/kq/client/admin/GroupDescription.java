@@ -64,9 +64,21 @@ public record GroupDescription(
      * A committed offset.
      *
      * @param offset of the next record to be read
+     * @param author CLIENT, MIRROR or COORDINATOR; empty if it was not recorded, as for a client's
+     *     commit in a topic that was never mirrored
      */
     public record Offset(
-            long offset, OptionalInt leaderEpoch, String metadata, Instant committedAt) {}
+            long offset,
+            OptionalInt leaderEpoch,
+            String metadata,
+            Instant committedAt,
+            String author) {
+
+        /** An offset whose author was not recorded. */
+        public Offset(long offset, OptionalInt leaderEpoch, String metadata, Instant committedAt) {
+            this(offset, leaderEpoch, metadata, committedAt, "");
+        }
+    }
 
     /** The member that has the partition, or is about to let it go. */
     public Optional<Member> owner(TopicPartition partition) {

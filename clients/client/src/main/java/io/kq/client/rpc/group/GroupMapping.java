@@ -95,7 +95,8 @@ public final class GroupMapping {
                                     ? OptionalInt.of(offset.getLeaderEpoch())
                                     : OptionalInt.empty(),
                             offset.getMetadata(),
-                            Instant.ofEpochMilli(offset.getCommittedAtMs())));
+                            Instant.ofEpochMilli(offset.getCommittedAtMs()),
+                            offset.getAuthor()));
         }
         return new GroupDescription(
                 listing(proto.getSummary()),
