@@ -1,8 +1,6 @@
 package io.kq.mirror.fetch;
 
 import io.kq.mirror.source.Fetched;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
@@ -312,13 +310,13 @@ final class CopyCursor {
         }
         List<TransactionMarker> aborts = log.abortMarkers();
         if (aborts.size() > deletedCount) {
-            throw new RejectedException(
-                    ErrorCode.NOT_READY,
+            stop(
                     skipped
-                            + " To end "
+                            + " They are too few for the markers of "
                             + aborts.size()
-                            + " open transactions, the copy waits until as many are deleted, or for"
-                            + " a resync.");
+                            + " open transactions. Resync the topic, or resume the mirror when the"
+                            + " source has deleted more.");
+            return;
         }
         // The present time would hide the lag from the next leader.
         long timestamp = log.lastBatch().map(last -> last.header().maxTimestamp()).orElse(0L);

@@ -1,7 +1,6 @@
 package io.kq.mirror.fetch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.mirror.source.Fetched;
 import io.kq.protocol.mirror.MirrorLink;
@@ -244,10 +243,12 @@ class CopySimulationTest {
     @Test
     void abortMarkersTakeNoOffsetThatTheSourceStillHas() {
         Copy copy = overtaken(3);
-        assertThatThrownBy(copy::settle).hasMessageContaining("3 open transactions");
+        copy.settle();
+        assertThat(copy.cursor.stopReason()).contains("offsets 1 to 2", "3 open transactions");
         assertThat(copy.endOffset()).isEqualTo(1);
 
         copy.source.write("e=1").deleteBefore(4);
+        copy.cursor.resume();
         copy.settle();
         assertThat(copy.endOffset()).isEqualTo(5);
         assertThat(copy.hasOpenTransaction()).isFalse();
