@@ -37,7 +37,7 @@ public final class MirrorDeleteCommand implements Callable<Integer> {
                 description = "Also delete the topics that are still read-only.")
         boolean deleteTopics;
 
-        @Option(names = "--force", description = "Ignore the source's writes since the promotion.")
+        @Option(names = "--force", description = "Do not check the source for late writes.")
         boolean force;
     }
 

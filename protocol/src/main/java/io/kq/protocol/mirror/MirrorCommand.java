@@ -60,7 +60,8 @@ public sealed interface MirrorCommand {
     /**
      * Deletes the mirror. Unless {@code deleteTopics} is set, no topic may be read-only.
      *
-     * @param force although the source is known to have got records after the promotion
+     * @param force although the source has got records after the promotion, or cannot be checked
+     *     for them
      */
     record Delete(boolean deleteTopics, boolean force) implements MirrorCommand {
         public Delete(boolean deleteTopics) {

@@ -202,6 +202,14 @@ record Cutover(Job job, List<String> named) {
                 "Each partition lacks its LAG, and may lack what the source received in its last"
                         + " LAG-SECONDS. A transaction may be committed in only some of its"
                         + " partitions.");
+        job.status()
+                .staleSource()
+                .ifPresent(why -> report.warn("The lag may be larger than shown. " + why));
+        if (!job.target().noted(MirrorNote.Kind.REGISTRY).isEmpty()) {
+            report.warn(
+                    "If the source's registry was down or slow, a record may lack its schema if it"
+                            + " has the id in a header or prefix that is not Confluent's.");
+        }
         long ageMillis = job.status().sync().groupsAgeMillis(job.target().nanoTime());
         report.warn(
                 (ageMillis < 0

@@ -1,5 +1,7 @@
 package io.kq.mirror.control;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.sync.Round;
@@ -11,6 +13,7 @@ import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorPartition.State;
 import io.kq.protocol.mirror.MirroredTopic;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +27,7 @@ import java.util.TreeMap;
  *
  * @param partitions each with the first offset that was not copied, and the source's end
  * @param reversed the topics that grow on the source because they are now copies of this cluster's
- * @param unread the partitions whose ends the source did not tell
+ * @param unread the promoted partitions whose ends the source did not tell
  */
 record LateWrites(
         Map<TopicPartition, MirrorPartition> partitions,
@@ -39,10 +42,15 @@ record LateWrites(
         Losses losses = new Losses(target.image().mirrors(), target.mirror());
         Map<TopicPartition, MirrorPartition> cutovers = new HashMap<>();
         Set<String> nowReversed = new HashSet<>();
+        List<TopicImage> unlisted = new ArrayList<>();
         for (TopicImage topic : target.topics()) {
             MirroredTopic copy = topic.mirror().orElseThrow();
             SourceCluster.Topic original = round.cluster().topics().get(topic.name());
-            if (original == null || copy.isReadOnly()) {
+            if (copy.isReadOnly()) {
+                continue;
+            }
+            if (original == null) {
+                unlisted.add(topic);
                 continue;
             }
             // Each copy starts above its source's leader epochs.
@@ -56,6 +64,8 @@ record LateWrites(
                         .forEach(one -> cutovers.put(one.partition(), losses.recall(one)));
             }
         }
+        LinkStatus.cutOver(hidden(unlisted, round))
+                .forEach(one -> cutovers.put(one.partition(), losses.recall(one)));
         if (round.link().isFinished() && nowReversed.isEmpty()) {
             Set<String> reported = target.noted(MirrorNote.Kind.UNCOPIED);
             boolean promoted = round.link().state() == MirrorLink.State.PROMOTED;
@@ -70,7 +80,21 @@ record LateWrites(
                         : round.source().endOffsets(round.cluster(), cutovers.keySet());
         Set<TopicPartition> nowUnread = new HashSet<>(cutovers.keySet());
         nowUnread.removeAll(ends.keySet());
+        nowUnread.removeIf(one -> requireNonNull(cutovers.get(one)).state() != State.PROMOTED);
         return new LateWrites(grown(cutovers, ends), nowReversed, nowUnread);
+    }
+
+    /** Only a request by name tells a deleted topic from one that the mirror may not describe. */
+    private static List<TopicImage> hidden(List<TopicImage> unlisted, Round round) {
+        if (unlisted.isEmpty()) {
+            return unlisted;
+        }
+        Set<String> denied =
+                round.source()
+                        .cluster(unlisted.stream().map(TopicImage::name).toList())
+                        .errors()
+                        .keySet();
+        return unlisted.stream().filter(topic -> denied.contains(topic.name())).toList();
     }
 
     private static void addUncopied(

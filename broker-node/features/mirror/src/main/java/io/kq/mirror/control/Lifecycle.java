@@ -24,6 +24,7 @@ import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.mirror.MirrorTask;
+import io.kq.protocol.mirror.MirroredTopic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -225,6 +226,10 @@ record Lifecycle(Job job) {
         }
         Round round = job.round(Round.Mode.APPLY, command.topics());
         List<TopicImage> topics = job.target().topics(command.topics());
+        Optional<String> stale = StaleBrokers.probe(round, topics).cutOff();
+        if (stale.isPresent()) {
+            throw Job.refusal(stale.get() + " The copies may have those too, and are kept.");
+        }
         topics.forEach(new TopicSync(round)::recreate);
         if (!round.report().differences().isEmpty()) {
             throw Job.refusal(round.report().differences().get(0));
@@ -248,8 +253,15 @@ record Lifecycle(Job job) {
         }
         Report report = new Report();
         if (!command.force()) {
-            refreshLateWrites(report);
+            Optional<String> unchecked = refreshLateWrites(report);
             requireNoLateWrites();
+            if (unchecked.isPresent()) {
+                throw Job.refusal(
+                        "Cannot check the source for late writes: "
+                                + unchecked.get()
+                                + " Repeat the command when it is available. If it is retired, add"
+                                + " --force.");
+            }
         }
         unconfirmed().forEach(report::warn);
         for (MirrorPartition one : job.status().lateWrites()) {
@@ -283,27 +295,38 @@ record Lifecycle(Job job) {
         return report.finished(job.subject() + " is deleted.", List.of());
     }
 
-    /** This controller may not have looked yet. A retired source must not keep its mirror. */
-    private void refreshLateWrites(Report report) {
-        boolean promoted =
-                job.target().link().state() == MirrorLink.State.PROMOTED
-                        || LinkStatus.cutOver(job.target().topics()).stream()
-                                .anyMatch(one -> one.state() == MirrorPartition.State.PROMOTED);
-        if (!promoted) {
-            return;
+    /**
+     * Looks again, because only an earlier controller may have seen them.
+     *
+     * @return why there may be late writes that it has not found
+     */
+    private Optional<String> refreshLateWrites(Report report) {
+        List<TopicImage> promoted =
+                job.target().topics().stream()
+                        .filter(
+                                topic ->
+                                        topic.mirror().orElseThrow().state()
+                                                == MirroredTopic.State.PROMOTED)
+                        .toList();
+        if (promoted.isEmpty() && job.target().link().state() != MirrorLink.State.PROMOTED) {
+            return Optional.empty();
         }
         try {
-            Set<TopicPartition> unread =
-                    job.status().watchLateWrites(job.round(Round.Mode.COMPARE, List.of())).unread();
+            Round round = job.round(Round.Mode.COMPARE, List.of());
+            StaleBrokers stale = StaleBrokers.probe(round, promoted);
+            // Needing --force for every deletion would also override the late writes that it finds.
+            stale.unknown().ifPresent(report::warn);
+            Set<TopicPartition> unread = job.status().watchLateWrites(round).unread();
             if (!unread.isEmpty()) {
-                report.warn(
+                return Optional.of(
                         unread.size()
-                                + " partition(s) of the source, such as "
+                                + " partition(s), such as "
                                 + Collections.min(unread)
-                                + ", are unavailable, and were not checked for late writes.");
+                                + ", are unavailable there.");
             }
+            return stale.cutOff().or(stale::unreachable);
         } catch (SourceException e) {
-            report.warn("The source was not checked for late writes: " + e.getMessage());
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

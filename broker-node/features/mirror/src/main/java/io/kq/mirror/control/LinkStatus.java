@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ final class LinkStatus {
     private volatile Map<TopicPartition, Long> sourceEnds = Map.of();
     private volatile List<Finding> findings = List.of();
     private volatile LateWrites late = LateWrites.NONE;
+    private volatile Optional<String> staleSource = Optional.empty();
 
     SchemaSync schemas() {
         return schemas;
@@ -50,6 +52,19 @@ final class LinkStatus {
         ends.keySet().retainAll(latest.unavailable());
         ends.putAll(latest.ends());
         sourceEnds = ends;
+    }
+
+    /** Probes the source's brokers, and reports one that is cut off from its controller. */
+    boolean isSourceCurrent(Round round) {
+        Optional<String> cutOff = StaleBrokers.probe(round, round.target().topics()).cutOff();
+        staleSource = cutOff;
+        cutOff.ifPresent(round.report()::differs);
+        return cutOff.isEmpty();
+    }
+
+    /** What the last probe found. */
+    Optional<String> staleSource() {
+        return staleSource;
     }
 
     LateWrites watchLateWrites(Round round) {

@@ -63,6 +63,7 @@ final class Promotion {
     private Report report = new Report();
     private List<String> written = List.of();
     private boolean schemasCaughtUp;
+    private boolean brokersWereStale;
 
     /** As of the last whole read that found no difference. */
     private Optional<RegistryLog> registry = Optional.empty();
@@ -95,6 +96,7 @@ final class Promotion {
     }
 
     private void promote() {
+        require(job.await(job.deadline(command.timeout()), () -> checkBrokers(newRound())));
         watchEnds(); // The quiet period starts before the sync, which may take seconds.
 
         // Whatever would block the promotion should do so before the source's producers are fenced.
@@ -130,6 +132,28 @@ final class Promotion {
                                         "An ACL here denies all writes to topic '"
                                                 + topic.name()
                                                 + "'. Remove it if it is an earlier fence."));
+    }
+
+    /** A broker that has just reached its controller again gets a quiet period to catch up. */
+    private Optional<String> checkBrokers(Round round) {
+        StaleBrokers stale = StaleBrokers.probe(round, cutover.topics());
+        Report found = new Report(command.accepted());
+        stale.unknown().ifPresent(why -> found.differs(Deviation.STALE, "", why));
+        require(found.differences().stream().findFirst()); // Waiting would not help.
+        stale.cutOff()
+                .or(stale::unreachable)
+                .ifPresent(why -> found.differs(Deviation.STALE, "", why));
+        if (!found.differences().isEmpty()) {
+            brokersWereStale = true;
+            return found.differences().stream().findFirst();
+        }
+        if (brokersWereStale) {
+            brokersWereStale = false;
+            movedNanos = job.target().nanoTime();
+            return Optional.of("The source's brokers have only just reached their controller.");
+        }
+        checks.addAsRemarks(found);
+        return Optional.empty();
     }
 
     private void readRegistry(Round round) {
@@ -246,6 +270,7 @@ final class Promotion {
             List<MirrorPartition> copies = runningCopies();
             return CutoverCheck.notFollowing(copies)
                     .or(() -> CutoverCheck.incomplete(copies, lastEnds))
+                    .or(() -> checkBrokers(newRound()))
                     .or(this::commit);
         } catch (SourceException e) {
             return Optional.ofNullable(e.getMessage());
@@ -307,6 +332,7 @@ final class Promotion {
             Optional<String> blocker =
                     CutoverCheck.notIn(MirrorPartition.State.SEALED, copies)
                             .or(() -> syncGroups(round, copies))
+                            .or(() -> checkBrokers(round))
                             .or(() -> CutoverCheck.incomplete(copies, sourceEnds()));
             if (blocker.isPresent()) {
                 return blocker;

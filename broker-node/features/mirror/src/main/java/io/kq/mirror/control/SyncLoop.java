@@ -146,6 +146,14 @@ final class SyncLoop implements Worker.Loop {
         }
         Round round = begin();
         boolean full = !link.isFinished() && roundCount++ % ROUNDS_PER_FULL_SYNC == 0;
+        // The source would log each denied probe of a mirror that has no rights on the cluster.
+        boolean probes = full || !problems.isEmpty() || !round.skips(Part.ACLS);
+        if (probes && !status.isSourceCurrent(round)) {
+            // Its ACLs and configs may undo newer ones. Its offsets only repeat work.
+            holds.holdCopiesExcept(Set.of());
+            syncGroups(round);
+            return round.report().differences();
+        }
         if (!link.isFinished()) {
             if (full || !problems.isEmpty()) {
                 Set<String> current = status.sync().allRules(round, false);
@@ -212,7 +220,9 @@ final class SyncLoop implements Worker.Loop {
         try {
             Round round = Round.begin(target, source, Round.Mode.COMPARE, List.of());
             status.watchLateWrites(round);
-            holds.review(round);
+            if (!holds.failedOver().isEmpty() && status.isSourceCurrent(round)) {
+                holds.review(round);
+            }
             return round.report().differences();
         } catch (SourceException e) {
             source.close();

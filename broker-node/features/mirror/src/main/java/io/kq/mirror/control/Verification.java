@@ -7,6 +7,7 @@ import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.compare.Effects;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.sync.Deviation;
 import io.kq.mirror.sync.GroupSnapshot;
 import io.kq.mirror.sync.GroupSync;
 import io.kq.mirror.sync.Report;
@@ -45,9 +46,14 @@ record Verification(Job job, List<String> named, List<String> accepted) {
         MirrorLink link = target.link();
         boolean paused = link.state() == MirrorLink.State.PAUSED;
         job.task().report("Comparing the metadata");
+        Report report = new Report(accepted);
+        StaleBrokers stale =
+                StaleBrokers.probe(job.round(Round.Mode.COMPARE, named), target.topics(named));
+        stale.cutOff().ifPresent(why -> report.differs(Deviation.STALE, "", why));
+        stale.unknown().ifPresent(report::unchecked);
+        boolean syncs = !paused && stale.cutOff().isEmpty();
         Round round =
-                job.round(paused ? Round.Mode.COMPARE : Round.Mode.APPLY, named)
-                        .reportingTo(new Report(accepted));
+                job.round(syncs ? Round.Mode.APPLY : Round.Mode.COMPARE, named).reportingTo(report);
         if (!link.isFinished()) {
             job.status().sync().allRules(round, false);
             Effects effects = new Effects(round);

@@ -25,7 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * Combines the metadata of several brokers. One that is cut off from its controller keeps serving
- * its last metadata and logs without an error, so only the others can show that it is stale. Pure.
+ * its last metadata and logs without an error, so only the others or a {@link ControllerProbe} can
+ * show that it is stale. Pure.
  */
 final class BrokerViews {
 
@@ -186,6 +187,8 @@ final class BrokerViews {
                                 most.get(0).isInternal(),
                                 partitions.size(),
                                 highest,
-                                routes));
+                                routes,
+                                partitions.values().stream()
+                                        .anyMatch(one -> one.replicaNodes().size() > 1)));
     }
 }

@@ -34,6 +34,10 @@ public interface RemoteCluster extends AutoCloseable {
     /** The log start offsets of those partitions whose leaders tell them. */
     Map<TopicPartition, Long> startOffsets(Map<TopicPartition, SourceCluster.Route> routes);
 
+    /** Of the live brokers, and of the leaders of these topics. It can take seconds. */
+    Map<SourceCluster.Broker, ControllerContact> controllerContacts(
+            List<SourceCluster.Topic> topics);
+
     SourceAdmin admin();
 
     /**

@@ -116,6 +116,12 @@ public final class Source implements RemoteCluster {
     }
 
     @Override
+    public Map<SourceCluster.Broker, ControllerContact> controllerContacts(
+            List<SourceCluster.Topic> topics) {
+        return connection().controllerContacts(topics, ControllerProbe.TIMEOUT);
+    }
+
+    @Override
     public Optional<ClusterBackup.Rules> exportRules() {
         if (!file().find(COPY_USERS).map(Boolean::parseBoolean).orElse(false)) {
             return Optional.empty();

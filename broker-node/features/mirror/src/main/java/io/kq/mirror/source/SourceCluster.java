@@ -6,6 +6,7 @@ import io.kq.protocol.mirror.MirroredTopic;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The source's metadata.
@@ -43,6 +44,7 @@ public record SourceCluster(
      *
      * @param leaderEpoch the highest of its partitions
      * @param routes of the partitions that have a leader
+     * @param replicated whether a partition has a replica that could replace its leader
      */
     public record Topic(
             String name,
@@ -50,7 +52,12 @@ public record SourceCluster(
             boolean internal,
             int partitionCount,
             int leaderEpoch,
-            Map<Integer, Route> routes) {
+            Map<Integer, Route> routes,
+            boolean replicated) {
+
+        public Stream<Broker> leaders() {
+            return routes.values().stream().map(Route::leader);
+        }
 
         /** Whether it was deleted and created again since the copy started. */
         public boolean replaces(MirroredTopic copy) {

@@ -46,8 +46,12 @@ public final class SourceConnection implements AutoCloseable {
     private final SourceMetadata metadata;
     private final FetchSettings settings;
 
-    /** Where a fetch starts. */
-    public record Position(TopicPartition partition, Route route, long offset) {}
+    /** Where a fetch starts, and how much of the partition is of use. */
+    public record Position(TopicPartition partition, Route route, long offset, int bytesMax) {
+        public Position(TopicPartition partition, Route route, long offset) {
+            this(partition, route, offset, Integer.MAX_VALUE);
+        }
+    }
 
     /** The limits of a fetch. The first batch arrives even if it is larger. */
     public record Limits(int waitMillis, int bytes, int partitionBytes, boolean committedOnly) {}
@@ -84,6 +88,18 @@ public final class SourceConnection implements AutoCloseable {
         return metadata.liveBrokers();
     }
 
+    /** Probes the live brokers, and the leaders of these topics. */
+    Map<Broker, ControllerContact> controllerContacts(
+            List<SourceCluster.Topic> topics, Duration timeout) {
+        Map<Integer, Broker> brokers = new HashMap<>();
+        liveBrokers().forEach(broker -> brokers.put(broker.id(), broker));
+        topics.stream()
+                .flatMap(SourceCluster.Topic::leaders)
+                .forEach(leader -> brokers.put(leader.id(), leader));
+        return new ControllerProbe(wire, timeout)
+                .run(brokers.values(), topics.stream().map(SourceCluster.Topic::name).findFirst());
+    }
+
     /** The wait for a fetch of records that the source is known to have. */
     public Duration backlogWait() {
         return settings.backlogWait();
@@ -98,6 +114,7 @@ public final class SourceConnection implements AutoCloseable {
                 new LinkedHashMap<
                         org.apache.kafka.common.TopicPartition, FetchRequest.PartitionData>();
         Map<Uuid, String> names = new HashMap<>();
+        int partitionBytes = Math.min(limits.partitionBytes(), settings.partitionBytes());
         for (Position position : positions) {
             Route route = position.route();
             Uuid id = route.topicId().isEmpty() ? Uuid.ZERO_UUID : Uuid.fromString(route.topicId());
@@ -108,7 +125,7 @@ public final class SourceConnection implements AutoCloseable {
                             id,
                             position.offset(),
                             -1,
-                            Math.min(limits.partitionBytes(), settings.partitionBytes()),
+                            Math.min(partitionBytes, position.bytesMax()),
                             Optional.of(route.leaderEpoch()).filter(epoch -> epoch >= 0)));
         }
         short version =

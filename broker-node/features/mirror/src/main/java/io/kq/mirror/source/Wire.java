@@ -4,10 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import io.kq.mirror.source.SourceCluster.Broker;
 import io.kq.mirror.work.Cancellation;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.BootstrapConfiguration;
@@ -25,6 +28,7 @@ import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.Selector;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.FetchRequest;
 import org.apache.kafka.common.utils.Time;
@@ -134,6 +138,20 @@ final class Wire implements AutoCloseable {
         return calls.stream().flatMap(call -> Stream.ofNullable(call.response)).toList();
     }
 
+    /** Asks brokers at the same time, and returns the responses that arrive within the timeout. */
+    Map<Broker, ApiMessage> callEach(
+            Collection<Broker> brokers, AbstractRequest.Builder<?> request, Duration timeout) {
+        int millis = (int) timeout.toMillis();
+        List<Call> calls =
+                brokers.stream().map(broker -> new Call(broker, request, millis)).toList();
+        run(calls, calls.size());
+        return calls.stream()
+                .filter(call -> call.response != null)
+                .collect(
+                        Collectors.toMap(
+                                call -> call.broker, call -> call.result().responseBody().data()));
+    }
+
     private void run(List<Call> calls, int enough) {
         memory.reset();
         long graceEnd = Long.MAX_VALUE;
@@ -204,7 +222,10 @@ final class Wire implements AutoCloseable {
             Broker known = connected.put(broker.id(), broker);
             reused = known != null;
             sent = null;
-            readyDeadline = now + timeoutMillis + client.throttleDelayMs(node, now);
+            readyDeadline =
+                    now
+                            + Math.min(timeoutMillis, responseMillis)
+                            + client.throttleDelayMs(node, now);
             if (known == null) {
                 client.ready(node, now);
             } else if (!known.equals(broker)) {

@@ -20,6 +20,8 @@ public enum Deviation {
     RETENTION,
     /** By subject. */
     SCHEMAS,
+    /** The source's brokers are not known to be current. It has no subject. */
+    STALE,
     /** By the topic whose stopped or missing copy the group offsets would pass. */
     STOPPED;
 

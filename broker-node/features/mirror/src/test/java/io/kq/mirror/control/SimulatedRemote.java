@@ -4,6 +4,7 @@ import io.kq.broker.request.group.PartitionOffset;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.AccessSettings;
+import io.kq.mirror.source.ControllerContact;
 import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.source.SourceAcls;
 import io.kq.mirror.source.SourceAdmin;
@@ -34,15 +35,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A {@link SimulatedCluster} as its mirror sees it, over a link that can fail at any request. */
 final class SimulatedRemote implements RemoteCluster, SourceAdmin {
+    private static final SourceCluster.Broker BROKER = new SourceCluster.Broker(0, "east", 9092);
+
     /** False for a Kafka cluster, which does not return credentials. */
     boolean exports = true;
 
     /** The topic in which its registry stores its changes; empty for a hosted registry. */
     String registryTopic = RegistryRecord.TOPIC;
 
+    ControllerContact contact = ControllerContact.CONFIRMED;
     boolean clusterRights = true;
     boolean describesConfigs = true;
     final Set<TopicPartition> offline = new HashSet<>();
@@ -105,12 +110,20 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
                             false,
                             topic.partitions().size(),
                             topic.partitions().get(0).leaderEpoch(),
-                            Map.of()));
+                            IntStream.range(0, topic.partitions().size())
+                                    .boxed()
+                                    .collect(
+                                            Collectors.toMap(
+                                                    index -> index,
+                                                    index ->
+                                                            new SourceCluster.Route(
+                                                                    BROKER, 0, ""))),
+                            true));
         }
         if (!registryTopic.isEmpty()) {
             topics.put(
                     registryTopic,
-                    new SourceCluster.Topic(registryTopic, "", true, 1, 0, Map.of()));
+                    new SourceCluster.Topic(registryTopic, "", true, 1, 0, Map.of(), true));
         }
         topics.keySet().removeAll(hiddenTopics);
         return new SourceCluster(cluster.image().cluster().id(), topics, Map.of());
@@ -141,6 +154,7 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
                         one ->
                                 !isReachable()
                                         || !partitions.contains(one)
+                                        || hiddenTopics.contains(one.topic())
                                         || offline.contains(one));
         return ends;
     }
@@ -158,6 +172,12 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
     @Override
     public Map<TopicPartition, Long> startOffsets(Map<TopicPartition, SourceCluster.Route> routes) {
         return routes.keySet().stream().collect(Collectors.toMap(one -> one, one -> 0L));
+    }
+
+    @Override
+    public Map<SourceCluster.Broker, ControllerContact> controllerContacts(
+            List<SourceCluster.Topic> topics) {
+        return Map.of(BROKER, isReachable() ? contact : ControllerContact.UNREACHABLE);
     }
 
     @Override

@@ -196,15 +196,6 @@ class StandbyRisksTest {
                 .hasMessageContaining("--topic orders --partition 0 --offset 2");
     }
 
-    @Test
-    void theMirrorOfARetiredSourceIsDeletedWithAWarning() {
-        mirror.promote(false);
-        east.asSource.failAfter(0);
-
-        assertThat(mirror.run(new MirrorCommand.Delete(false)).warnings())
-                .anyMatch(line -> line.contains("not checked for late writes"));
-    }
-
     @ParameterizedTest
     @CsvSource({"Group:staff,*", "User:bob,10.0.0.0/8"})
     void aDenialThatOnlyTheSourceEnforcesIsAFinding(String who, String host) {
@@ -262,14 +253,5 @@ class StandbyRisksTest {
         assertThat(mirror.failOver().warnings())
                 .anyMatch(line -> line.contains("User:bob may READ TOPIC 'orders' here"))
                 .noneMatch(line -> line.contains("alice"));
-    }
-
-    @Test
-    void aDeletionNamesThePartitionsThatItCannotCheck() {
-        mirror.promote(false);
-        east.asSource.offline.add(ORDERS);
-
-        assertThat(mirror.run(new MirrorCommand.Delete(false)).warnings())
-                .anyMatch(line -> line.contains("orders-0, are unavailable"));
     }
 }
