@@ -87,6 +87,15 @@ class MirroredSchemasIT {
         }
     }
 
+    private void writeHeaderToAll(String name, int schemaId) throws Exception {
+        byte[] id = ByteBuffer.allocate(5).put((byte) 0).putInt(schemaId).array();
+        for (String topic : TOPICS) {
+            ProducerRecord<Long, byte[]> record = new ProducerRecord<>(topic, 1L, new byte[] {42});
+            record.headers().add(name, id);
+            producer.send(record).get();
+        }
+    }
+
     @Test
     void noRecordArrivesBeforeItsSchema() throws Exception {
         for (String topic : TOPICS) {
@@ -116,14 +125,21 @@ class MirroredSchemasIT {
 
         registry.heal();
         TOPICS.forEach(topic -> operator.awaitEnd(topic, 4));
+        int inHeader = register("float");
+        for (int i = 0; i < 50; i++) {
+            writeHeaderToAll("schema", inHeader);
+        }
+        TOPICS.forEach(topic -> operator.awaitEnd(topic, 54));
+        assertThat(westAdmin.schemas().schema(inHeader).join().text()).contains("float");
+
         registry.cut();
-        writeToAll(1, register("bytes"));
+        writeHeaderToAll("__value_schema_id", register("bytes"));
 
         assertThat(
                         operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT))
                                 .partitions())
                 .extracting(MirrorPartition::endOffset)
-                .containsExactly(4L, 4L, 4L);
+                .containsExactly(54L, 54L, 54L);
         assertThat(westAdmin.schemas().schema(delayed).join().text()).contains("long");
     }
 }

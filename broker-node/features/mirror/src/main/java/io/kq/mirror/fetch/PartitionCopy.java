@@ -140,7 +140,7 @@ final class PartitionCopy {
             cursor.recheck();
             gate.reset();
         }
-        if (!gate.tryOpen(schemas)) {
+        if (!gate.tryOpen(schemas, clock.nanoTime())) {
             return Optional.empty();
         }
         try {
@@ -148,14 +148,16 @@ final class PartitionCopy {
                 retry("A disk is filling, so the copy waits for its uploads.");
                 return Optional.empty();
             }
+            long offset = cursor.fetchOffset();
             latest =
                     new Fetch(
                             this,
                             ++fetchCount,
                             connection,
-                            new Position(leader.partition(), route, cursor.fetchOffset()),
+                            new Position(
+                                    leader.partition(), route, offset, gate.fetchBytesMax(offset)),
                             clock.epochMillis(),
-                            cursor.fetchOffset() < cursor.sourceEnd(),
+                            offset < cursor.sourceEnd(),
                             cursor.isSearching(),
                             schemas);
             return Optional.of(latest);

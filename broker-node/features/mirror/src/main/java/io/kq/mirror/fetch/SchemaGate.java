@@ -1,16 +1,12 @@
 package io.kq.mirror.fetch;
 
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
-import io.kq.protocol.record.RecordBytes;
-import io.kq.protocol.record.RecordReader;
-import io.kq.schema.WireFormat;
-import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.IntPredicate;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +17,19 @@ import org.jspecify.annotations.Nullable;
  * complete poll of the registry clears all offsets that the source had before the poll began. Those
  * pass unread, which also keeps a backlog from being decompressed.
  *
+ * <p>Any header may hold an id, so a batch with headers waits for such a poll too. It passes
+ * without one only in an outage: a record that is never copied is worse than one whose schema comes
+ * late.
+ *
  * <p>It has no clock, thread or connection. One thread at a time.
  */
 public final class SchemaGate {
 
     /** Longer than an ordinary poll of a healthy registry. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
+
+    /** Several polls of a healthy registry. */
+    private static final Duration OUTAGE_AFTER = Duration.ofSeconds(5);
 
     private final int plainBytesMax;
     private long clearedEnd;
@@ -36,10 +39,27 @@ public final class SchemaGate {
 
     private @Nullable Blocked blocked;
 
+    /** Since when batches that only may name a schema have waited for a complete poll. */
+    private OptionalLong unpolledNanos = OptionalLong.empty();
+
+    /** Of the last response, if the next ones will probably have to wait as well. */
+    private @Nullable Sizes withheld;
+
     private record SourceEnd(long offset, long seenNanos) {}
 
-    /** The id is {@link WireFormat#NO_ID} for a batch that cannot be read. */
+    /** The id is one of {@link SchemaIds#firstMissing}. */
     private record Blocked(long offset, int id, long sinceNanos) {}
+
+    private record Sizes(double bytesPerOffset, int batchBytesMax) {
+        static Sizes of(List<BatchBytes> batches) {
+            IntSummaryStatistics bytes =
+                    batches.stream().mapToInt(BatchBytes::sizeBytes).summaryStatistics();
+            long offsets =
+                    batches.get(batches.size() - 1).header().nextOffset()
+                            - batches.get(0).header().baseOffset();
+            return new Sizes((double) bytes.getSum() / offsets, bytes.getMax());
+        }
+    }
 
     /** A batch that is larger when decompressed waits for a poll. */
     public SchemaGate(int plainBytesMax) {
@@ -51,18 +71,22 @@ public final class SchemaGate {
         clearedEnd = 0;
         pending = null;
         blocked = null;
+        withheld = null;
     }
 
     /** Whether a fetch could get further than the last one. */
-    public boolean tryOpen(CopiedSchemas schemas) {
+    public boolean tryOpen(CopiedSchemas schemas, long nowNanos) {
         if (pending != null && schemas.covers(pending.seenNanos())) {
             clearedEnd = pending.offset();
             pending = null;
+            unpolledNanos = OptionalLong.empty();
         }
         if (blocked != null
                 && (!schemas.required()
                         || blocked.offset() < clearedEnd
-                        || schemas.ids().test(blocked.id()))) {
+                        || (blocked.id() == SchemaIds.POSSIBLE
+                                ? isOutage(nowNanos)
+                                : schemas.ids().test(blocked.id())))) {
             blocked = null;
         }
         return blocked == null;
@@ -76,57 +100,60 @@ public final class SchemaGate {
             CopiedSchemas schemas,
             long nowNanos) {
         if (!schemas.required()) {
+            withheld = null;
             return batches;
         }
         if (pending == null) {
             pending = new SourceEnd(sourceEnd, nowNanos);
         }
+        SchemaIds ids = new SchemaIds(schemas.ids(), plainBytesMax);
         for (int i = 0; i < batches.size(); i++) {
             BatchBytes batch = batches.get(i);
             long offset = batch.header().baseOffset();
             boolean isNew = batch.header().nextOffset() > logEnd && offset < sourceEnd;
-            OptionalInt missing =
-                    isNew && offset >= clearedEnd
-                            ? firstMissingId(batch, schemas.ids())
-                            : OptionalInt.empty();
-            if (missing.isPresent()) {
+            if (!isNew || offset < clearedEnd) {
+                continue;
+            }
+            OptionalInt missing = ids.firstMissing(batch);
+            boolean possible = missing.equals(OptionalInt.of(SchemaIds.POSSIBLE));
+            if (missing.isPresent() && !(possible && isOutage(nowNanos))) {
                 blocked = new Blocked(offset, missing.getAsInt(), nowNanos);
                 pending = new SourceEnd(sourceEnd, nowNanos);
+                if (possible && unpolledNanos.isEmpty()) {
+                    unpolledNanos = OptionalLong.of(nowNanos);
+                }
+                withheld = missing.getAsInt() > 0 ? null : Sizes.of(batches);
                 return batches.subList(0, i);
             }
+            withheld = null;
         }
         return batches;
     }
 
-    private OptionalInt firstMissingId(BatchBytes batch, IntPredicate known) {
-        if (batch.header().isControl() || batch.header().recordCount() == 0) {
-            return OptionalInt.empty();
-        }
-        try {
-            RecordReader records = RecordReader.open(batch.toContiguous(), plainBytesMax);
-            while (records.advance()) {
-                RecordBytes record = records.bytes();
-                OptionalInt key = missingId(record.key(), known);
-                OptionalInt missing = key.isPresent() ? key : missingId(record.value(), known);
-                if (missing.isPresent()) {
-                    return missing;
-                }
-            }
-            return OptionalInt.empty();
-        } catch (RejectedException unreadable) {
-            return OptionalInt.of(WireFormat.NO_ID);
-        }
+    /** Whether a batch that only may name a schema has waited for as long as a poll can take. */
+    private boolean isOutage(long nowNanos) {
+        return unpolledNanos.isPresent()
+                && nowNanos - unpolledNanos.getAsLong() >= OUTAGE_AFTER.toNanos();
     }
 
-    private static OptionalInt missingId(@Nullable ByteBuffer field, IntPredicate known) {
-        int id = field == null ? WireFormat.NO_ID : WireFormat.schemaId(field, 0, field.limit());
-        // Ids start at 1. A small number, as LongSerializer writes it, reads as 0.
-        return id > 0 && !known.test(id) ? OptionalInt.of(id) : OptionalInt.empty();
+    /**
+     * About as many bytes as the cleared offsets take, and one more batch. The rest of a response
+     * would be dropped and fetched again, which doubles the traffic if every batch waits.
+     */
+    int fetchBytesMax(long offset) {
+        if (withheld == null) {
+            return Integer.MAX_VALUE;
+        }
+        double clearedBytes = Math.max(0, clearedEnd - offset) * withheld.bytesPerOffset();
+        return (int) (clearedBytes + withheld.batchBytesMax());
     }
 
-    /** Empty unless a batch waits; {@link WireFormat#NO_ID} if that cannot be read. */
+    /** Empty unless a poll is needed; below 1 if it is not known for which id. */
     public OptionalInt awaitedId() {
-        return blocked == null ? OptionalInt.empty() : OptionalInt.of(blocked.id());
+        if (blocked != null) {
+            return OptionalInt.of(blocked.id());
+        }
+        return unpolledNanos.isEmpty() ? OptionalInt.empty() : OptionalInt.of(SchemaIds.POSSIBLE);
     }
 
     /** For the operator, once a wait has become long. */
@@ -137,7 +164,7 @@ public final class SchemaGate {
         return Optional.of(
                 "The records from offset "
                         + blocked.offset()
-                        + (blocked.id() == WireFormat.NO_ID
+                        + (blocked.id() < 1
                                 ? " wait for the source's schemas."
                                 : " wait for schema id " + blocked.id() + ".")
                         + " Check the source's registry. To copy them without schemas, repeat your"

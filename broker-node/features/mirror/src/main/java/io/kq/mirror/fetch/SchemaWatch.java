@@ -54,7 +54,7 @@ public final class SchemaWatch {
     /** Asks again, unless a request is under way. Partitions are blocked at {@code blockedIds}. */
     void refresh(IntStream blockedIds) {
         OptionalInt awaitedId = blockedIds.filter(ids.negate()).max();
-        if (required && awaitedId.isPresent() && idsRequest.isDone()) {
+        if (required && awaitedId.orElse(0) > 0 && idsRequest.isDone()) {
             idsRequest =
                     cluster.schemaIds()
                             .thenAccept(known -> ids = known)

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -80,20 +79,6 @@ record RegistryPass(
         }
         highest.ifPresent(progress::lookedUpTo);
         return highest.isPresent();
-    }
-
-    /** Copies those of these ids that follow a larger gap. Returns the ones still missing here. */
-    Set<Integer> lookFor(Set<Integer> ids) {
-        for (int id : ids) {
-            if (id > progress.highestId() && shows(new RegistryIndex(source), id)) {
-                copyAll(warning -> {});
-                progress.advance(id);
-            }
-        }
-        RegistryState state = local.state();
-        return ids.stream()
-                .filter(id -> state.definition(id).isEmpty())
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Empty also if the known id is denied while the login works. */

@@ -15,8 +15,8 @@ import java.time.Duration;
 public final class SchemaLoop implements Worker.Loop {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** A whole read that keeps failing takes at most a tenth of the registry's time. */
-    private static final int RETRY_PAUSE_FACTOR = 9;
+    /** Whole reads that keep being repeated take at most a tenth of the registry's time. */
+    static final int PAUSE_FACTOR = 9;
 
     private final Target target;
     private final SchemaSync sync;
@@ -66,7 +66,7 @@ public final class SchemaLoop implements Worker.Loop {
         boolean done = sync.copyLate(target, source);
         source.close();
         Duration spent = Duration.ofNanos(target.nanoTime() - startNanos);
-        return done ? interval : interval.plus(spent.multipliedBy(RETRY_PAUSE_FACTOR));
+        return done ? interval : interval.plus(spent.multipliedBy(PAUSE_FACTOR));
     }
 
     @Override

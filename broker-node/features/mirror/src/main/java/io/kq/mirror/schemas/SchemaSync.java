@@ -1,5 +1,6 @@
 package io.kq.mirror.schemas;
 
+import io.kq.broker.schema.core.RegistryState;
 import io.kq.mirror.local.LocalCluster;
 import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.source.SourceException;
@@ -22,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,18 +44,24 @@ public final class SchemaSync {
     private final RegistryProgress progress = new RegistryProgress();
     private final Set<Integer> awaitedIds = ConcurrentHashMap.newKeySet();
     private volatile Optional<String> failure = Optional.empty();
-    private volatile Optional<CompletePoll> lastPoll = Optional.empty();
+
+    /** When the last poll began that left out no schema, except those that can never be copied. */
+    private volatile OptionalLong completeNanos = OptionalLong.empty();
+
+    /** Until then, records that only may have an id cause no further whole read. */
+    private volatile OptionalLong restUntilNanos = OptionalLong.empty();
 
     /**
-     * How long ago the last poll began that left out no schema, except those that can never be
-     * copied.
+     * How long ago the last complete poll began.
      *
-     * @param awaitedId one for which records wait, and for which the next poll therefore looks
+     * @param awaitedId one for which records wait, and for which the next poll therefore looks; 0
+     *     if they may have none
      */
     public Optional<Duration> pollAge(Clock clock, OptionalInt awaitedId) {
         awaitedId.ifPresent(awaitedIds::add);
-        return lastPoll.filter(poll -> poll.releases(awaitedId))
-                .map(poll -> Duration.ofNanos(clock.nanoTime() - poll.startNanos()));
+        return completeNanos.stream()
+                .mapToObj(start -> Duration.ofNanos(clock.nanoTime() - start))
+                .findAny();
     }
 
     /** For a command that creates the mirror, and then calls {@link #all}. */
@@ -146,7 +154,7 @@ public final class SchemaSync {
         try {
             long startNanos = target.nanoTime();
             if (source.reload().find(RemoteCluster.REGISTRY_URL).isEmpty()) {
-                lastPoll = Optional.of(new CompletePoll(startNanos, true, Set.of()));
+                completeNanos = OptionalLong.of(startNanos);
             } else {
                 follow(target, source, sweeps, startNanos);
             }
@@ -163,13 +171,14 @@ public final class SchemaSync {
             Set<Integer> awaited = new HashSet<>(awaitedIds);
             awaitedIds.removeAll(awaited);
             boolean crossesGaps = sweeps || !awaited.isEmpty();
-            boolean reachedHighest = pass.copyNewIds(crossesGaps ? RegistryPass.ID_GAP_MAX : 1);
-            Set<Integer> missing = reachedHighest ? Set.of() : pass.lookFor(awaited);
+            boolean complete =
+                    pass.copyNewIds(crossesGaps ? RegistryPass.ID_GAP_MAX : 1)
+                            || readAllFor(awaited, pass, target);
             if (sweeps) {
                 pass.copySubjects(true);
             }
-            if ((reachedHighest || !missing.isEmpty()) && !progress.hasUnreadSubjects()) {
-                lastPoll = Optional.of(new CompletePoll(startNanos, reachedHighest, missing));
+            if (complete && !progress.hasUnreadSubjects()) {
+                completeNanos = OptionalLong.of(startNanos);
             }
         } else if (readLock.tryLock()) {
             try {
@@ -180,6 +189,23 @@ public final class SchemaSync {
                 readLock.unlock();
             }
         }
+    }
+
+    /**
+     * If the registry does not tell its highest id, only a whole read rules out an id behind a gap.
+     * Returns whether it has made one.
+     */
+    private boolean readAllFor(Set<Integer> awaited, RegistryPass pass, Target target) {
+        long startNanos = target.nanoTime();
+        boolean rested = startNanos - restUntilNanos.orElse(startNanos) >= 0;
+        RegistryState local = pass.local().state();
+        if (awaited.stream().noneMatch(id -> id == 0 ? rested : local.definition(id).isEmpty())) {
+            return false;
+        }
+        pass.copyAll(warning -> {});
+        long now = target.nanoTime();
+        restUntilNanos = OptionalLong.of(now + (now - startNanos) * SchemaLoop.PAUSE_FACTOR);
+        return true;
     }
 
     /** One step of the background after a failover. Returns whether nothing is left to do. */

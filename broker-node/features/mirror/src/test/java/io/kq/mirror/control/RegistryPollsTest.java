@@ -10,11 +10,13 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
 import io.kq.schema.copy.RegistryTransport;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Records and their schemas, if the source's registry is empty, shared or recovering. */
@@ -133,5 +135,56 @@ class RegistryPollsTest {
         poll(12, Duration.ofSeconds(5));
 
         assertThat(west.log(ORDERS)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"__value_schema_id, true", "__key_schema_id, false", "sid, true", "sid, false"})
+    void aRecordWhoseIdIsInAHeaderFollowsItsSchema(String header, boolean modern) {
+        east.registry().modern = modern;
+        east.registry().add("orders", "old");
+        createMirror();
+        useUpIds(30);
+        int id = east.registry().add("orders", "new");
+        east.log(ORDERS).add(header + "@" + id);
+
+        mirror.fetchAll();
+        assertThat(west.log(ORDERS)).isEmpty();
+
+        poll(1, Duration.ofMillis(1));
+        poll(1, Duration.ofMillis(1));
+        assertThat(west.log(ORDERS)).hasSize(1);
+        assertThat(west.registry().state().definition(id)).isPresent();
+    }
+
+    @Test
+    void anOutageHoldsBackOnlyTheHeadersThatAreKnownToNameAMissingSchema() {
+        int old = east.registry().add("orders", "old");
+        createMirror();
+        respond(".*", 500);
+        int id = east.registry().add("orders", "new");
+        east.log(ORDERS).addAll(List.of("trace@99", "__value_schema_id@" + old));
+        east.log(ORDERS).add("__value_schema_id@" + id);
+
+        poll(5, Duration.ofSeconds(5));
+
+        assertThat(west.log(ORDERS)).containsExactly("trace@99", "__value_schema_id@" + old);
+        assertThat(mirror.failOver().warnings()).anyMatch(line -> line.contains("in a header"));
+    }
+
+    @Test
+    void anIdThatNeverArrivesDoesNotReleaseTheRecordsOfOneBehindAGap() {
+        east.registry().modern = false;
+        east.registry().add("orders", "old");
+        createMirror();
+        useUpIds(30);
+        int id = east.registry().add("orders", "new");
+        east.log(ORDERS).addAll(List.of("timestamp#107000", "new#" + id));
+
+        for (int i = 0; i < 5 && west.log(ORDERS).size() < 2; i++) {
+            poll(1, Duration.ofMillis(1));
+        }
+
+        assertThat(west.log(ORDERS)).hasSize(2);
+        assertThat(west.registry().state().definition(id)).isPresent();
     }
 }

@@ -32,13 +32,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real loops and commands of a mirror on one thread, and stands in for its fetchers. A
- * record such as {@code word#7} has the schema id 7.
+ * record such as {@code word#7} starts with the schema id 7, and {@code name@7} has it in the
+ * header {@code name}.
  */
 final class SimulatedMirror implements Leaders {
     static final String NAME = "simulated";
@@ -132,7 +135,7 @@ final class SimulatedMirror implements Leaders {
         List<String> copy = local.log(partition);
         SchemaGate gate = gates.computeIfAbsent(partition, first -> new SchemaGate(1 << 20));
         CopiedSchemas schemas = copiedSchemas(gate.awaitedId());
-        if (gate.tryOpen(schemas)) {
+        if (gate.tryOpen(schemas, target.nanoTime())) {
             List<BatchBytes> batches =
                     IntStream.range(copy.size(), original.size())
                             .mapToObj(offset -> batch(offset, original.get(offset)))
@@ -162,8 +165,18 @@ final class SimulatedMirror implements Leaders {
         if (mark >= 0) {
             value = WireFormat.frame(Integer.parseInt(record.substring(mark + 1)), value);
         }
+        String[] header = record.split("@", -1);
+        Header[] headers =
+                header.length == 1
+                        ? new Header[0]
+                        : new Header[] {
+                            new RecordHeader(
+                                    header[0],
+                                    WireFormat.frame(Integer.parseInt(header[1]), new byte[0]))
+                        };
         return BatchBytes.of(
-                MemoryRecords.withRecords(offset, Compression.NONE, new SimpleRecord(1, value))
+                MemoryRecords.withRecords(
+                                offset, Compression.NONE, new SimpleRecord(1, null, value, headers))
                         .buffer());
     }
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.LongSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaGateTest {
@@ -53,7 +56,7 @@ class SchemaGateTest {
     }
 
     private List<BatchBytes> admit(CopiedSchemas schemas, long sourceEnd, BatchBytes... batches) {
-        assertThat(gate.tryOpen(schemas)).isTrue();
+        assertThat(gate.tryOpen(schemas, NOW)).isTrue();
         return gate.admit(
                 List.of(batches), batches[0].header().baseOffset(), sourceEnd, schemas, NOW);
     }
@@ -71,7 +74,7 @@ class SchemaGateTest {
         BatchBytes later = batch(3, TEXT);
 
         assertThat(admit(having(1), 4, known, mixed, later)).containsExactly(known);
-        assertThat(gate.tryOpen(having(1, 3))).isFalse();
+        assertThat(gate.tryOpen(having(1, 3), NOW)).isFalse();
         assertThat(admit(having(1, 2), 4, mixed, later)).isEmpty();
         assertThat(admit(having(2, 3), 4, mixed, later)).containsExactly(mixed, later);
     }
@@ -104,7 +107,7 @@ class SchemaGateTest {
     void bytesThatLookLikeAnIdWaitForAPollThatBeganAfterThem() {
         byte[] timestamp = number(1_800_000_000_000L);
         assertThat(admit(having(), 2, batch(0, timestamp))).isEmpty();
-        assertThat(gate.tryOpen(polledAt(NOW - 1))).isFalse();
+        assertThat(gate.tryOpen(polledAt(NOW - 1), NOW)).isFalse();
 
         BatchBytes[] three = {batch(0, timestamp), batch(1, timestamp), batch(2, timestamp)};
 
@@ -122,7 +125,7 @@ class SchemaGateTest {
     @Test
     void offsetsThatTheSourceMayHaveReplacedAreReadAgain() {
         admit(having(), 100, batch(0, TEXT));
-        assertThat(gate.tryOpen(polledAt(NOW + 1))).isTrue();
+        assertThat(gate.tryOpen(polledAt(NOW + 1), NOW)).isTrue();
 
         gate.reset();
 
@@ -154,5 +157,61 @@ class SchemaGateTest {
         assertThat(gate.obstacle(NOW + Duration.ofSeconds(30).toNanos()).orElseThrow())
                 .contains("offset 5", "schema id 9", "--skip schemas");
         assertThat(admit(CopiedSchemas.NOT_REQUIRED, 6, waiting)).containsExactly(waiting);
+    }
+
+    private static BatchBytes withHeader(long offset, String name, byte[] value) {
+        Header[] headers = {new RecordHeader(name, value)};
+        return batch(offset, "none", new SimpleRecord(1, null, TEXT, headers));
+    }
+
+    private static byte[] guid() {
+        return ByteBuffer.allocate(17).put((byte) 1).putLong(7).putLong(7).array();
+    }
+
+    @Test
+    void aKnownIdInConfluentsHeaderPassesAtOnce() {
+        assertThat(admit(having(9), 1, withHeader(0, "__value_schema_id", framed(9)))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"header, true", "long id, true", "guid prefix, true", "guid header, false"})
+    void otherFormatsWaitForAPollUnlessThatIsOverdue(String format, boolean passesInOutage) {
+        BatchBytes batch =
+                switch (format) {
+                    case "header" -> withHeader(0, "apicurio.value.globalId", number(9));
+                    case "long id" -> batch(0, ByteBuffer.allocate(12).putLong(1, 9).array());
+                    case "guid prefix" -> batch(0, guid());
+                    default -> withHeader(0, "__key_schema_id", guid());
+                };
+        long later = NOW + Duration.ofSeconds(6).toNanos();
+
+        assertThat(admit(having(9), 1, batch)).isEmpty();
+        assertThat(gate.tryOpen(having(9), NOW + Duration.ofSeconds(2).toNanos())).isFalse();
+        assertThat(gate.tryOpen(having(9), later)).isEqualTo(passesInOutage);
+        assertThat(gate.admit(List.of(batch), 0, 1, having(9), later).isEmpty())
+                .isEqualTo(!passesInOutage);
+        assertThat(gate.tryOpen(polledAt(later + 1), later + 2)).isTrue();
+    }
+
+    @Test
+    void theEndOfAnOutageMakesHeadersWaitAgain() {
+        long later = NOW + Duration.ofSeconds(6).toNanos();
+        admit(having(), 1, withHeader(0, "trace", TEXT));
+        assertThat(gate.tryOpen(polledAt(later), later)).isTrue();
+
+        assertThat(gate.admit(List.of(withHeader(1, "trace", TEXT)), 1, 2, having(), later))
+                .isEmpty();
+    }
+
+    @Test
+    void aFetchAsksForLittleMoreThanWhatMayPass() {
+        BatchBytes first = withHeader(0, "trace", TEXT);
+        admit(having(), 100, first, withHeader(1, "trace", TEXT));
+        assertThat(gate.tryOpen(polledAt(NOW + 1), NOW)).isTrue();
+
+        assertThat(gate.fetchBytesMax(0)).isEqualTo(101 * first.sizeBytes());
+
+        admit(having(), 101, batch(100, TEXT));
+        assertThat(gate.fetchBytesMax(101)).isEqualTo(Integer.MAX_VALUE);
     }
 }
