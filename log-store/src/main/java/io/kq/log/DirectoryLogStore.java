@@ -18,6 +18,7 @@ import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.PartitionProperties;
 import io.kq.log.layout.PartitionRemoval;
 import io.kq.log.layout.StoreLayout;
+import io.kq.log.layout.StrayLogs;
 import io.kq.log.recovery.Damage;
 import io.kq.log.recovery.DamagedLogException;
 import io.kq.log.recovery.LogRecovery;
@@ -58,6 +59,7 @@ final class DirectoryLogStore implements LogStore {
     private final SpareSpace spare;
     private final PartitionRemoval removal;
     private final DamagedCopies damaged;
+    private final StrayLogs strays;
     private final Set<TopicIdPartition> present = ConcurrentHashMap.newKeySet();
 
     /** Logs that are open. */
@@ -87,6 +89,7 @@ final class DirectoryLogStore implements LogStore {
         this.removal = new PartitionRemoval(layout, parts.files());
         removal.finishAll();
         this.damaged = new DamagedCopies(layout);
+        this.strays = new StrayLogs(layout);
         present.addAll(layout.listPartitions());
         this.book = CheckpointBook.open(layout, parts.files(), !present.isEmpty());
         this.spare = new SpareSpace(layout.root(), parts.files());
@@ -266,6 +269,16 @@ final class DirectoryLogStore implements LogStore {
     }
 
     @Override
+    public void setAsideStray(TopicIdPartition partition) {
+        remove(Set.of(partition), strays::place);
+    }
+
+    @Override
+    public List<Path> strays() {
+        return strays.list();
+    }
+
+    @Override
     public void releaseDamaged(Predicate<TopicIdPartition> replaced) {
         damaged.release(replaced).forEach(directory -> freeLater(directory, -1));
     }
@@ -337,7 +350,7 @@ final class DirectoryLogStore implements LogStore {
         services.housekeeping()
                 .later(
                         () -> {
-                            if (!damaged.contains(directory)) {
+                            if (!damaged.contains(directory) && !strays.contains(directory)) {
                                 DeletedDirectories.free(directory);
                             }
                             if (indexId >= 0) {

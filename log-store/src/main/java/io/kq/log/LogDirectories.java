@@ -259,6 +259,16 @@ final class LogDirectories implements LogStore {
     }
 
     @Override
+    public void setAsideStray(TopicIdPartition partition) {
+        remove(Set.of(partition), (store, same) -> store.setAsideStray(partition));
+    }
+
+    @Override
+    public List<Path> strays() {
+        return stores.values().stream().flatMap(store -> store.strays().stream()).toList();
+    }
+
+    @Override
     public void releaseDamaged(Predicate<TopicIdPartition> replaced) {
         stores.values().forEach(store -> store.releaseDamaged(replaced));
     }

@@ -132,7 +132,13 @@ public interface LogStore extends AutoCloseable {
      */
     void setAsideDamaged(TopicIdPartition partition);
 
-    /** Deletes, in the background, what was set aside of these partitions. Never blocks. */
+    /** Like {@link #delete}, but keeps the files until an operator removes them. */
+    void setAsideStray(TopicIdPartition partition);
+
+    /** The directories that {@link #setAsideStray} has left, also in earlier processes. */
+    List<Path> strays();
+
+    /** Deletes, in the background, the damaged copies of these partitions. Never blocks. */
     void releaseDamaged(Predicate<TopicIdPartition> replaced);
 
     /**

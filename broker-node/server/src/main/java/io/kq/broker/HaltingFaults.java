@@ -30,9 +30,12 @@ final class HaltingFaults implements FaultHandler {
                 exitCode = OutOfMemoryExit.CODE;
                 outOfMemoryExit.await();
             }
-            Optional<StartRefusedException> tooOld = tooOld(cause);
-            if (tooOld.isPresent()) {
-                exitCode = tooOld.get().exitCode();
+            Optional<StartRefusedException> refusal =
+                    cause instanceof StartRefusedException refused
+                            ? Optional.of(refused)
+                            : tooOld(cause);
+            if (refusal.isPresent()) {
+                exitCode = refusal.get().exitCode();
             }
             try {
                 log.error("Halting: unrecoverable error where={}", where, cause);
@@ -40,7 +43,7 @@ final class HaltingFaults implements FaultHandler {
                 // Also if the log cannot be written, and for a supervisor that sees only this
                 // stream.
                 System.err.println(
-                        tooOld.map(StartRefusedException::forPeople)
+                        refusal.map(StartRefusedException::forPeople)
                                 .orElseGet(() -> summary(where, cause)));
             }
         } catch (OutOfMemoryError whileReporting) {

@@ -7,6 +7,7 @@ import io.kq.broker.config.KeyCatalog;
 import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.Settings;
+import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.broker.config.TransactionKeys;
 import io.kq.broker.feature.NodeEnvironment;
@@ -39,6 +40,7 @@ import io.kq.protocol.config.MinIsr;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.ThreadSource;
 import io.kq.runtime.heap.RequestHeap;
 import io.kq.runtime.work.WorkKind;
 import java.time.Duration;
@@ -110,7 +112,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         NodeTiering tiered = NodeTiering.create(context, stop);
         LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
-        PartitionRegistry partitions = partitions(context, clusterId, store, leaders, tiered, stop);
+        PartitionRegistry partitions = partitions(context, born, storage, leaders, tiered, stop);
         settings.follow(now -> take(now, partitions, store));
         stop.add(Stage.PARTITIONS, "compaction", cleaning(context, partitions, tiered));
 
@@ -135,7 +137,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.await(knowledge.follow(config, channels, environment, stop));
         NodeTransactions.endOrphans(context, served.requests().log(), tiered, stop);
         services.watch(served, health);
-        awaitActive(lifecycle.start(), config, metadata, stop);
+        awaitActive(storage.rollback().checked(lifecycle.start()), config, metadata, stop);
         health.checkStartup();
         Node node =
                 new Node(addresses, clusterId, born.identity().lostItsVote(), served.requests());
@@ -277,15 +279,15 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     private static PartitionRegistry partitions(
             NodeContext node,
-            String clusterId,
-            LogStore store,
+            NodeBirth born,
+            NodeStorage storage,
             LeaderStreams leaders,
             NodeTiering tiered,
             StopSequence stop) {
         NodeConfig config = node.config();
         PartitionRegistry partitions =
                 new PartitionRegistry(
-                        store,
+                        storage.store(),
                         node.metadata(),
                         config.nodeId(),
                         node.clock(),
@@ -301,8 +303,11 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                                                 config.settings()
                                                         .get(NodeKeys.REPLICA_LAG_TIME_MAX),
                                                 config.sessions().sessionTimeout())),
-                                new ReplicationCheckpoint(config.dataDirectory(), clusterId),
-                                tiered.tiering()));
+                                new ReplicationCheckpoint(
+                                        config.dataDirectory(), born.identity().clusterId()),
+                                storage.rollback(),
+                                tiered.tiering(),
+                                ThreadSource.SYSTEM));
         stop.add(Stage.PARTITIONS, "partitions", partitions);
         tiered.remote().ifPresent(remote -> partitions.readTiersFrom(remote.reads()));
         stop.add(Stage.LEAVE, "tiered topics", tiered.tiering().start(partitions));
@@ -321,7 +326,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
             if (e.getCause() instanceof RejectedException refusal) {
                 throw RegistrationRefusal.explain(refusal, config, metadata.image());
             }
-            throw e;
+            throw e.getCause() instanceof StartRefusedException refused ? refused : e;
         }
     }
 

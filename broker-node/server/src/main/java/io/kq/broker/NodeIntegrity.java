@@ -56,7 +56,12 @@ final class NodeIntegrity {
         return NodeFeature.NONE
                 .withMeters(new IntegrityMetrics(bugs::count, scrubber::report))
                 .withHealth(
-                        report -> report.withFindings(ofBugs.get()).withFindings(ofScrubber.get()));
+                        report ->
+                                report.withFindings(ofBugs.get())
+                                        .withFindings(ofScrubber.get())
+                                        .withFindings(
+                                                IntegrityFindings.ofStrays(
+                                                        nodeId, store.strays())));
     }
 
     private static ScrubSettings settings(Settings now) {

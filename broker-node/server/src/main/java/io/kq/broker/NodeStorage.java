@@ -11,6 +11,7 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.broker.partition.TopicSettings;
+import io.kq.broker.partition.files.SeenMetadataFile;
 import io.kq.broker.rpc.DiskUse;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
@@ -33,7 +34,8 @@ import java.util.List;
  * @param previousBrokerEpoch under which all of them were closed cleanly; {@link
  *     CleanShutdown#NO_EPOCH} if they were not, or one is missing
  */
-record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse {
+record NodeStorage(LogStore store, long previousBrokerEpoch, NodeRollback rollback)
+        implements DiskUse {
 
     /**
      * Opens them. Blocking.
@@ -64,7 +66,13 @@ record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse 
             if (!clean) {
                 proof.revoke();
             }
-            return new NodeStorage(store, clean ? proof.brokerEpoch() : CleanShutdown.NO_EPOCH);
+            long epoch = clean ? proof.brokerEpoch() : CleanShutdown.NO_EPOCH;
+            boolean allowed = config.settings().get(NodeKeys.METADATA_ALLOW_ROLLBACK);
+            return new NodeStorage(
+                    store,
+                    epoch,
+                    new NodeRollback(
+                            positionFiles(store, proof.clusterId()), epoch, allowed, bugs));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (RejectedException e) {
@@ -78,6 +86,14 @@ record NodeStorage(LogStore store, long previousBrokerEpoch) implements DiskUse 
                             ? "free space on its file system"
                             : "see the node's log; nothing was deleted");
         }
+    }
+
+    /** One in each directory, because each volume can be restored by itself. */
+    private static List<SeenMetadataFile> positionFiles(LogStore store, String clusterId) {
+        return store.directories().stream()
+                .filter(report -> report.health() != DiskHealth.OFFLINE)
+                .map(report -> new SeenMetadataFile(report.directory(), clusterId))
+                .toList();
     }
 
     private static LogStoreConfig storeConfig(Settings settings) {

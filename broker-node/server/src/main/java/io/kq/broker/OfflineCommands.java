@@ -31,6 +31,7 @@ record OfflineCommands(NodeConfig config, Host host, PrintStream out, PrintStrea
         return new StoppedNode(
                 config.nodeId(),
                 config.dataDirectories(),
+                config.metadataDirectory(),
                 config.quorum().peers(),
                 NodeAddresses.raft(config, config.listeners().metadata(), host),
                 config.settings().get(NodeKeys.COORDINATION_SHARDS),

@@ -29,6 +29,7 @@ import io.kq.internal.v1.TopicConfigChangedRecord;
 import io.kq.internal.v1.TopicCreatedRecord;
 import io.kq.internal.v1.TopicDeletedRecord;
 import io.kq.internal.v1.VotersChangedRecord;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.DecoySecret;
 import io.kq.metadata.record.Endpoint;
 import io.kq.metadata.record.FeatureLevel;
@@ -179,7 +180,15 @@ final class FromProto {
                 record.getClusterId(),
                 record.getCreatedAtMs(),
                 record.getCoordinationShardCount(),
-                record.getLastBatchSequence());
+                record.getLastBatchSequence(),
+                record.getTermsList().stream()
+                        .map(
+                                term ->
+                                        new ControllerTerm(
+                                                term.getTerm(),
+                                                term.getFirstSequence(),
+                                                term.getStartedAtMs()))
+                        .toList());
     }
 
     private static MetadataRecord brokerRegistered(BrokerRegisteredRecord record) {

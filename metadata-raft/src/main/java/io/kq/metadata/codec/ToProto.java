@@ -13,6 +13,7 @@ import io.kq.internal.v1.BrokerShuttingDownRecord;
 import io.kq.internal.v1.BrokerUnfencedRecord;
 import io.kq.internal.v1.BrokerUnregisteredRecord;
 import io.kq.internal.v1.ClusterRecord;
+import io.kq.internal.v1.ControllerTermRecord;
 import io.kq.internal.v1.CoordinationFoundedRecord;
 import io.kq.internal.v1.CoordinatorChangedRecord;
 import io.kq.internal.v1.DecoySecretRecord;
@@ -35,6 +36,7 @@ import io.kq.internal.v1.TopicConfigChangedRecord;
 import io.kq.internal.v1.TopicCreatedRecord;
 import io.kq.internal.v1.TopicDeletedRecord;
 import io.kq.internal.v1.VotersChangedRecord;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.Endpoint;
 import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord.AclCreated;
@@ -107,7 +109,16 @@ enum ToProto implements RecordVisitor<MetadataRecord> {
                                 .setClusterId(record.clusterId())
                                 .setCreatedAtMs(record.createdAtMillis())
                                 .setCoordinationShardCount(record.coordinationShardCount())
-                                .setLastBatchSequence(record.lastBatchSequence()))
+                                .setLastBatchSequence(record.lastBatchSequence())
+                                .addAllTerms(record.terms().stream().map(ToProto::term).toList()))
+                .build();
+    }
+
+    private static ControllerTermRecord term(ControllerTerm term) {
+        return ControllerTermRecord.newBuilder()
+                .setTerm(term.term())
+                .setFirstSequence(term.firstSequence())
+                .setStartedAtMs(term.startedAtMillis())
                 .build();
     }
 

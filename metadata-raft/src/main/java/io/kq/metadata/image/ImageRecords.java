@@ -108,7 +108,8 @@ public final class ImageRecords {
                             cluster.id(),
                             cluster.createdAtMillis(),
                             cluster.coordinationShardCount(),
-                            cluster.lastBatchSequence()));
+                            cluster.lastBatchSequence(),
+                            cluster.terms()));
         }
         cluster.featureLevels()
                 .forEach((feature, level) -> head.add(new FeatureLevelChanged(feature, level)));

@@ -111,14 +111,8 @@ public final class ImageTransition {
         for (MetadataRecord record : batch.records()) {
             record.accept(effects);
         }
-        ClusterInfo cluster = transition.cluster;
         transition.cluster =
-                new ClusterInfo(
-                        cluster.id(),
-                        cluster.createdAtMillis(),
-                        cluster.coordinationShardCount(),
-                        cluster.featureLevels(),
-                        batch.batchSequence());
+                transition.cluster.after(batch.batchSequence(), term, batch.decidedAtMillis());
         return transition.finish(index, term);
     }
 
@@ -198,7 +192,8 @@ public final class ImageTransition {
                             cluster.createdAtMillis(),
                             cluster.coordinationShardCount(),
                             cluster.featureLevels().plus(record.feature(), record.level()),
-                            cluster.lastBatchSequence());
+                            cluster.lastBatchSequence(),
+                            cluster.terms());
             return true;
         }
 
@@ -213,7 +208,8 @@ public final class ImageTransition {
                             record.createdAtMillis(),
                             record.coordinationShardCount(),
                             cluster.featureLevels(),
-                            record.lastBatchSequence());
+                            record.lastBatchSequence(),
+                            record.terms());
             return true;
         }
 

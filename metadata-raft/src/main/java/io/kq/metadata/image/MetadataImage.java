@@ -1,5 +1,6 @@
 package io.kq.metadata.image;
 
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.VoterSet;
 import io.kq.protocol.TopicIdPartition;
@@ -66,7 +67,7 @@ public record MetadataImage(
             new MetadataImage(
                     -1,
                     0,
-                    new ClusterInfo("", 0, 0, TreePMap.empty(), 0),
+                    new ClusterInfo("", 0, 0, TreePMap.empty(), 0, List.of()),
                     TreePMap.empty(),
                     TreePMap.empty(),
                     HashTreePMap.empty(),
@@ -225,13 +226,48 @@ public record MetadataImage(
      *
      * @param id empty before the first record
      * @param lastBatchSequence sequence of the last batch that was not ignored
+     * @param terms the latest, oldest first, from {@code metadata.version} 10 on
      */
     public record ClusterInfo(
             String id,
             long createdAtMillis,
             int coordinationShardCount,
             PSortedMap<String, Integer> featureLevels,
-            long lastBatchSequence) {
+            long lastBatchSequence,
+            List<ControllerTerm> terms) {
+
+        static final int TERMS_MAX = 1_000;
+
+        public ClusterInfo {
+            terms = List.copyOf(terms);
+        }
+
+        /** The same after a batch that was committed in {@code term}. */
+        ClusterInfo after(long sequence, long term, long atMillis) {
+            List<ControllerTerm> next = terms;
+            boolean recordsTerms = !id.isEmpty() && metadataVersion() >= FeatureLevel.METADATA_0_6;
+            if (recordsTerms && (terms.isEmpty() || terms.get(terms.size() - 1).term() != term)) {
+                int dropped = terms.size() == TERMS_MAX ? 1 : 0;
+                next = new ArrayList<>(terms.subList(dropped, terms.size()));
+                next.add(new ControllerTerm(term, sequence, atMillis));
+            }
+            return new ClusterInfo(
+                    id, createdAtMillis, coordinationShardCount, featureLevels, sequence, next);
+        }
+
+        /** The term in which a batch was committed; empty if that is not recorded. */
+        public Optional<ControllerTerm> termAt(long sequence) {
+            for (int i = terms.size() - 1; i >= 0; i--) {
+                if (terms.get(i).firstSequence() <= sequence) {
+                    return Optional.of(terms.get(i));
+                }
+            }
+            return Optional.empty();
+        }
+
+        public boolean mayHaveDroppedTermAt(long sequence) {
+            return terms.size() == TERMS_MAX && sequence < terms.get(0).firstSequence();
+        }
 
         /** Whether it was bootstrapped at {@code version} or later, and so has its defaults. */
         public boolean hasDefaultsOf(int version) {

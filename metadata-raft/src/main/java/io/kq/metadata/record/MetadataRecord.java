@@ -42,13 +42,33 @@ public sealed interface MetadataRecord {
      * The cluster's birth.
      *
      * @param lastBatchSequence 0 but in a snapshot
+     * @param terms empty but in a snapshot
      */
     record ClusterCreated(
             String clusterId,
             long createdAtMillis,
             int coordinationShardCount,
-            long lastBatchSequence)
+            long lastBatchSequence,
+            List<ControllerTerm> terms)
             implements MetadataRecord {
+
+        public ClusterCreated {
+            terms = List.copyOf(terms);
+        }
+
+        public ClusterCreated(
+                String clusterId,
+                long createdAtMillis,
+                int coordinationShardCount,
+                long lastBatchSequence) {
+            this(clusterId, createdAtMillis, coordinationShardCount, lastBatchSequence, List.of());
+        }
+
+        @Override
+        public int readableFrom() {
+            return terms.isEmpty() ? FeatureLevel.METADATA_FIRST : FeatureLevel.METADATA_0_6;
+        }
+
         @Override
         public <R> R accept(RecordVisitor<R> visitor) {
             return visitor.onClusterCreated(this);

@@ -2,6 +2,7 @@ package io.kq.metadata.codec;
 
 import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.BalancerRun;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.DecoySecret;
 import io.kq.metadata.record.Endpoint;
 import io.kq.metadata.record.MembershipChanged;
@@ -85,6 +86,7 @@ final class SampleRecords {
     static List<MetadataRecord> all() {
         List<MetadataRecord> all = new ArrayList<>();
         all.add(new ClusterCreated("cluster-\u00e9\u4e2d", HUGE, Integer.MAX_VALUE, HUGE));
+        all.add(new ClusterCreated("c", 1, 1, HUGE, List.of(new ControllerTerm(7, HUGE, 9))));
         all.add(new FeatureLevelChanged("metadata.version", 1));
         all.add(broker("rack-1", 3));
         all.add(broker("", 0));

@@ -1,5 +1,8 @@
 package io.kq.broker.birth;
 
+import static io.kq.broker.birth.MetadataLocation.MARKS;
+import static io.kq.broker.birth.MetadataLocation.RAFT;
+
 import io.kq.broker.birth.MetadataLocation.Place;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.runtime.RandomSource;
@@ -24,10 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MetadataMove {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataMove.class);
-    private static final String RAFT = "raft";
-
-    /** Must go back in time with the logs, or a restored volume would not be detected. */
-    private static final String MARKS = "voter-marks";
 
     /** The name of logs that are being copied or deleted. */
     private static final String INCOMPLETE = "raft.incomplete";
@@ -53,6 +52,7 @@ public final class MetadataMove {
      */
     public static AutoCloseable settle(Path dataDirectory, Path wanted, RandomSource random) {
         try {
+            refuseNested(MetadataLocation.find(dataDirectory, wanted), wanted);
             Closeable unlock = wanted.equals(dataDirectory) ? () -> {} : lock(wanted)::close;
             try {
                 new MetadataMove(dataDirectory, wanted, random, () -> {}).run();
@@ -65,6 +65,32 @@ public final class MetadataMove {
             throw StartRefusedException.unusable(
                     "DATA_DIRECTORY_UNUSABLE", "metadata directory " + wanted, "metadata.dir", e);
         }
+    }
+
+    /** The move would copy its own copies, and then delete them with the source. */
+    private static void refuseNested(Path source, Path wanted) throws IOException {
+        Path target = resolveLinks(wanted);
+        for (String name : List.of(RAFT, INCOMPLETE)) {
+            if (target.startsWith(resolveLinks(source.resolve(name)))) {
+                throw StartRefusedException.config(
+                        "INVALID_CONFIG",
+                        "metadata.dir="
+                                + wanted
+                                + " lies in "
+                                + source.resolve(name)
+                                + ", which is for the Raft logs themselves",
+                        "name " + source + " to leave them there, or a directory elsewhere");
+            }
+        }
+    }
+
+    /** The path need not exist. */
+    private static Path resolveLinks(Path path) throws IOException {
+        Path absolute = path.toAbsolutePath().normalize();
+        Path parent = absolute.getParent();
+        return parent == null || Files.exists(absolute)
+                ? absolute.toRealPath()
+                : resolveLinks(parent).resolve(parent.relativize(absolute));
     }
 
     private static DirectoryLock lock(Path directory) throws IOException {
@@ -103,7 +129,7 @@ public final class MetadataMove {
     private MetadataLocation locate(MetadataLocation recorded) throws IOException {
         Place home = recorded.home();
         Place remounted = new Place(home.id(), wanted);
-        if (!home.isLocal() && remounted.owner().read().contains(home.id())) {
+        if (recorded.isHomeAt(wanted)) {
             refuseCopy(recorded);
             recorded.claim(remounted);
             return remounted.equals(home)
@@ -124,8 +150,12 @@ public final class MetadataMove {
                             + " were in "
                             + home.path()
                             + ", and are not there; without them this voter could vote twice",
-                    "mount that volume and name it in metadata.dir; if it is lost, empty the data"
-                            + " directories too and run kq cluster replace-voter");
+                    recorded.keptIn(wanted)
+                            .map(kept -> "a restore has set them aside; set metadata.dir=" + kept)
+                            .orElse(
+                                    "mount that volume and name it in metadata.dir; if it is lost,"
+                                            + " empty the data directories too and run kq cluster"
+                                            + " replace-voter"));
         }
         return recorded.change(MetadataLocation.local(dataDirectory), Optional.empty());
     }

@@ -107,7 +107,8 @@ public final class NodeKeys {
                     ConfigType.flag(),
                     "false",
                     "Lets a voter vote from an older copy of its volume when no intact majority is"
-                            + " left. Can lose metadata and group offsets; set it for one start.");
+                        + " left, and a node start with metadata that is older than its data. Can"
+                        + " lose metadata, group offsets and records; set it for one start.");
 
     public static final ConfigKey<Integer> COORDINATION_SHARDS =
             ConfigKey.of(

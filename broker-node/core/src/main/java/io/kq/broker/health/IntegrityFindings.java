@@ -2,10 +2,12 @@ package io.kq.broker.health;
 
 import io.kq.broker.scrub.ScrubReport;
 import io.kq.runtime.Bugs;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The bugs and the damage that a node has met. Whoever may see the health may see these, so they
@@ -54,6 +56,33 @@ public final class IntegrityFindings {
                             search));
         }
         return findings;
+    }
+
+    /** {@code strays} are the directories of logs that were set aside. */
+    public static List<Finding> ofStrays(int nodeId, List<Path> strays) {
+        if (strays.isEmpty()) {
+            return List.of();
+        }
+        String parents =
+                strays.stream()
+                        .map(stray -> String.valueOf(stray.getParent()))
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        return List.of(
+                Finding.of(
+                        FindingKind.STRAY_LOGS,
+                        strays.size(),
+                        Phrases.count(strays.size(), "log", "is", "are")
+                                + " set aside on broker "
+                                + nodeId
+                                + ".",
+                        "The metadata neither assigns them to this broker nor is known to have"
+                                + " removed them. They use disk space, and may be the only copy of"
+                                + " their records.",
+                        "check the directories named *.stray in "
+                                + parents
+                                + ", and delete those that you do not need; the node can keep"
+                                + " running"));
     }
 
     public static List<Finding> ofScrubber(int nodeId, ScrubReport report) {

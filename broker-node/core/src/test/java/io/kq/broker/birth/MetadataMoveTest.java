@@ -89,6 +89,21 @@ class MetadataMoveTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"data,data/raft", "a,a/raft", "a,a/raft/below", "a,link/below"})
+    void refusesToMoveTheLogsIntoThemselves(String from, String to) throws Exception {
+        Path data = voter("data");
+        start(data, root.resolve(from));
+        Files.createSymbolicLink(root.resolve("link"), root.resolve(from).resolve("raft"));
+
+        assertRefused(data, root.resolve(to), "INVALID_CONFIG");
+
+        assertLogsIn(root.resolve(from), data);
+        try (Stream<Path> entries = Files.list(root.resolve(from).resolve("raft"))) {
+            assertThat(entries).hasSize(2);
+        }
+    }
+
     private boolean crashesAfter(int steps, Path data, Path target) throws IOException {
         AtomicInteger left = new AtomicInteger(steps);
         Runnable crash =

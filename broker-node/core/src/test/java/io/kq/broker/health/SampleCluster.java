@@ -250,7 +250,8 @@ final class SampleCluster {
                 new MetadataImage(
                         base.index(),
                         base.term(),
-                        new MetadataImage.ClusterInfo("sample", 0, SHARDS, TreePMap.empty(), 0),
+                        new MetadataImage.ClusterInfo(
+                                "sample", 0, SHARDS, TreePMap.empty(), 0, List.of()),
                         TreePMap.from(all),
                         TreePMap.from(topics),
                         names,

@@ -13,6 +13,7 @@ import io.kq.runtime.ThreadSource;
  * @param controller takes what is proposed here
  * @param core how leaders here judge their followers
  * @param memories where high watermarks outlive the process
+ * @param history where the position in the metadata outlives the process
  * @param tiers for the replicas of tiered topics
  * @param threads for the registry's loop and its work on files
  */
@@ -21,8 +22,20 @@ public record Outside(
         IsrProposals controller,
         LeaderCore core,
         MemoryStore memories,
+        DiskHistory history,
         TierLinks tiers,
         ThreadSource threads) {
+
+    /** Without a saved position. */
+    public Outside(
+            LeaderLinks leaders,
+            IsrProposals controller,
+            LeaderCore core,
+            MemoryStore memories,
+            TierLinks tiers,
+            ThreadSource threads) {
+        this(leaders, controller, core, memories, DiskHistory.NONE, tiers, threads);
+    }
 
     /** On real threads. */
     public Outside(

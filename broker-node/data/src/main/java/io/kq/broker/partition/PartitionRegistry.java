@@ -72,6 +72,7 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private final LogDeletions deletions;
     private final ReplicaMemories memories;
+    private final RollbackGuard guard;
 
     /** The logs that were on the disks when this process started. */
     private final Set<TopicIdPartition> found;
@@ -120,6 +121,7 @@ public final class PartitionRegistry implements AutoCloseable {
                         fileThreads,
                         store.directories().size() > 1,
                         clock.nanoTime());
+        this.guard = new RollbackGuard(nodeId, outside.history(), fileThreads);
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
@@ -153,6 +155,7 @@ public final class PartitionRegistry implements AutoCloseable {
                     }
                     if (begun) {
                         memories.tick(hosted, applied, around.clock().nanoTime());
+                        guard.tick(applied, () -> deletions.withPending(hosted.keySet()));
                     }
                     tick();
                 });
@@ -243,7 +246,7 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /**
      * This process is registered as a broker with this epoch. From the first image on that shows
-     * it, logs on the disk that the image does not assign to this node are strays and deleted: an
+     * it, logs on the disk that the image does not assign to this node are strays and removed: an
      * image of before may just not know yet of a topic that was made a moment before the last stop.
      */
     public void registered(long epoch) {
@@ -306,6 +309,9 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void apply(MetadataDelta delta) {
+        if (!guard.accepts(delta)) {
+            return;
+        }
         applied = delta.after();
         begin();
         ReplicaChanges changes = new ReplicaChanges(delta, nodeId);
@@ -331,7 +337,7 @@ public final class PartitionRegistry implements AutoCloseable {
      * none is made: a voter goes through the images of long ago, with topics that are no more.
      */
     private void begin() {
-        if (begun || !showsThisProcess()) {
+        if (begun || !showsThisProcess() || !guard.admits(applied, hosted)) {
             return;
         }
         begun = true;
@@ -418,6 +424,9 @@ public final class PartitionRegistry implements AutoCloseable {
             return;
         }
         here.opened(log, config);
+        if (begun) {
+            guard.checkEpoch(log, applied);
+        }
         reapply(id, here);
     }
 
@@ -446,7 +455,7 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private void follow(TopicIdPartition id, HostedPartition here, TopicImage topic) {
         here.configure(defaults.logConfig(topic));
-        if (!begun) {
+        if (!begun || guard.hasRefused()) {
             return;
         }
         Roles.Word word = new Roles.Word(applied, controllerLost);
@@ -489,9 +498,9 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void deleteStrays() {
-        if (!straysDeleted && showsThisProcess()) {
+        if (begun && !straysDeleted && showsThisProcess()) {
             straysDeleted = true;
-            deletions.deleteAllBut(hosted.keySet());
+            deletions.removeAllBut(hosted.keySet(), guard::explains);
         }
     }
 
@@ -509,6 +518,7 @@ public final class PartitionRegistry implements AutoCloseable {
         hosted.values().forEach(here -> here.close(stopping));
         if (begun) {
             memories.close(hosted, applied);
+            guard.close(applied, deletions.withPending(hosted.keySet()));
         }
         hosted.clear();
         fileThreads.close();

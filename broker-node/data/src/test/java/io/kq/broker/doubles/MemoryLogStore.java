@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLogStore implements LogStore {
 
     private final Map<TopicIdPartition, MemoryLog> logs = new ConcurrentHashMap<>();
+    private final Set<Path> strays = ConcurrentHashMap.newKeySet();
     private final AtomicInteger openSlices = new AtomicInteger();
     private volatile @Nullable ErrorCode openFailure;
     private volatile Runnable beforeOpening = () -> {};
@@ -82,6 +83,17 @@ public final class MemoryLogStore implements LogStore {
     @Override
     public void setAsideDamaged(TopicIdPartition partition) {
         delete(partition);
+    }
+
+    @Override
+    public void setAsideStray(TopicIdPartition partition) {
+        strays.add(Path.of(partition.toString()));
+        logs.remove(partition);
+    }
+
+    @Override
+    public List<Path> strays() {
+        return List.copyOf(strays);
     }
 
     @Override

@@ -243,7 +243,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void strayLogsGoOnlyWhenTheImageShowsThisProcessRegistered() {
+    void unknownLogsAreSetAsideOnlyWhenTheImageShowsThisProcessRegistered() {
         TopicIdPartition stray = new TopicIdPartition(new UUID(7, 7), 0);
         metadata.topic("t", Map.of(), 1);
         leaderOf("t", 0);
@@ -254,7 +254,8 @@ class PartitionRegistryTest {
         eventually("log opened", () -> store.partitions().size() == 3);
         assertThat(store.partitions()).as("an older registration").contains(stray);
         metadata.broker(1, 9092, 42);
-        eventually("stray deleted", () -> !store.partitions().contains(stray));
+        eventually("stray set aside", () -> !store.partitions().contains(stray));
+        assertThat(store.strays()).hasSize(1);
         assertThat(store.partitions()).hasSize(2);
     }
 
@@ -292,6 +293,21 @@ class PartitionRegistryTest {
         registry.registered(42);
         metadata.broker(1, 9092, 42);
         eventually("deleted", () -> store.partitions().isEmpty());
+    }
+
+    @Test
+    void givesNoRoleToALogWithALaterLeaderEpochThanTheMetadata() {
+        TopicIdPartition id = new TopicIdPartition(metadata.topic("t", Map.of(), 1), 0);
+        leaderOf("t", 0);
+        registry.close();
+        store.log(id).append(Batches.opaque(4, 10), 3, 0);
+
+        registry = newProcess();
+        registry.registered(40);
+
+        eventually("refused", () -> !faults.isEmpty());
+        assertThat(faults.remove(0)).contains("t-0 has leader epoch 3, but the quorum has only 0");
+        assertThat(refusal("t", 0, null).code()).isEqualTo(ErrorCode.NOT_READY);
     }
 
     @Test

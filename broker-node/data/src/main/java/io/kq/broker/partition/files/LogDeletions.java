@@ -4,11 +4,13 @@ import io.kq.log.LogStore;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Bugs;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,9 @@ public final class LogDeletions {
     private final LogStore store;
     private final Executor threads;
     private final Map<TopicIdPartition, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+
+    /** The part of {@link #underWay} that is not being set aside. */
+    private final Set<TopicIdPartition> deleting = ConcurrentHashMap.newKeySet();
 
     /** For the next round. Guarded by this. */
     private Map<TopicIdPartition, CompletableFuture<?>> due = new HashMap<>();
@@ -44,18 +49,49 @@ public final class LogDeletions {
     public void delete(TopicIdPartition id, CompletableFuture<?> after) {
         CompletableFuture<?> end = new CompletableFuture<>();
         underWay.put(id, end);
+        deleting.add(id);
         LOGGER.info("Deleting log partition={}", id);
         CompletableFuture<?> unused = after.whenComplete((done, failure) -> add(id, end));
     }
 
-    /** Deletes the stray logs: those of the store that are not {@code hosted}. */
-    public void deleteAllBut(Set<TopicIdPartition> hosted) {
+    /**
+     * Removes the logs of the store that are not {@code hosted}. It deletes those that the metadata
+     * is known to have {@code removed}, and sets the others aside.
+     */
+    public void removeAllBut(Set<TopicIdPartition> hosted, Predicate<TopicIdPartition> removed) {
         for (TopicIdPartition id : store.partitions()) {
-            if (!hosted.contains(id) && end(id).isDone()) {
-                LOGGER.warn("Deleting stray log partition={}", id);
+            if (hosted.contains(id) || !end(id).isDone()) {
+                continue;
+            }
+            if (removed.test(id)) {
                 delete(id, CompletableFuture.completedFuture(null));
+            } else {
+                LOGGER.warn(
+                        "Setting aside a log that the metadata cannot explain partition={}", id);
+                CompletableFuture<?> end = new CompletableFuture<>();
+                underWay.put(id, end);
+                threads.execute(() -> setAside(id, end));
             }
         }
+    }
+
+    private void setAside(TopicIdPartition id, CompletableFuture<?> end) {
+        try {
+            store.setAsideStray(id);
+        } catch (RuntimeException e) {
+            if (!Bugs.reportIfBug("Failed to set a stray log aside", e)) {
+                LOGGER.error("Failed to set a stray log aside partition={}", id, e);
+            }
+        }
+        underWay.remove(id, end);
+        end.complete(null);
+    }
+
+    /** {@code hosted}, and the logs whose {@link #delete deletion} has not finished. */
+    public Set<TopicIdPartition> withPending(Set<TopicIdPartition> hosted) {
+        Set<TopicIdPartition> all = new HashSet<>(hosted);
+        all.addAll(deleting);
+        return all;
     }
 
     /** Done once no deletion of the log is under way. Never fails. */
@@ -83,6 +119,7 @@ public final class LogDeletions {
                     LOGGER.error("Could not delete every log count={}", round.size(), e);
                 }
             }
+            deleting.removeAll(round.keySet());
             round.forEach(underWay::remove);
             round.values().forEach(end -> end.complete(null));
         }

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes a stopped node's disks those of a cluster that is restored from a backup. Run on each node
@@ -142,10 +143,21 @@ public final class ClusterRestore {
 
     private static void requireFit(ClusterBackup backup, String file, StoppedNode node) {
         requireKnownVersion(backup, file);
+        // Refuses another node's metadata.dir before anything has changed.
+        metadataDirectories(node);
         for (Path directory : node.directories()) {
             new IdentityFile(directory)
                     .written()
                     .ifPresent(identity -> refuseUnfit(identity, directory, backup, node));
+        }
+    }
+
+    /** The directories besides the first data directory in which the node has Raft logs. */
+    static Set<Path> metadataDirectories(StoppedNode node) {
+        try {
+            return MetadataLocation.occupied(node.firstDirectory(), node.metadataDirectory());
+        } catch (IOException e) {
+            throw unusable(e);
         }
     }
 
@@ -290,9 +302,10 @@ public final class ClusterRestore {
                             + " mounted?");
         }
         leftAside.forEach(left -> out.println("  set aside: " + left));
-        if (Files.exists(node.raftDirectory())) {
-            out.println("  set aside: " + node.raftDirectory() + ", its old metadata");
-        }
+        Stream.concat(Stream.of(node.firstDirectory()), metadataDirectories(node).stream())
+                .map(directory -> directory.resolve("raft"))
+                .filter(Files::exists)
+                .forEach(raft -> out.println("  set aside: " + raft + ", its old metadata"));
     }
 
     /** Does it. Whoever is interrupted may run it again. */
@@ -306,9 +319,10 @@ public final class ClusterRestore {
             for (LeftAside left : leftAside) {
                 left.rename();
             }
-            LeftAside.rename(node.raftDirectory());
+            for (Path directory : metadataDirectories(node)) {
+                MetadataLocation.setAside(directory);
+            }
             MetadataLocation.forget(node.firstDirectory());
-            // What an interrupted move has left in the data directory.
             LeftAside.rename(node.raftDirectory());
             if (!argument.equals(READ_ONLY)) {
                 LeftAside.rename(ReadOnlyRestore.overlayIn(node.firstDirectory()));

@@ -52,6 +52,12 @@ public final class ReadOnlyRestore {
                         "give a read-only restore an empty data directory");
             }
         }
+        if (!ClusterRestore.metadataDirectories(node).isEmpty()) {
+            throw StartRefusedException.failed(
+                    "CLUSTER_MISMATCH",
+                    "the metadata directory " + node.metadataDirectory() + " belongs to a cluster",
+                    "give a read-only restore an empty metadata.dir");
+        }
     }
 
     static ClusterBackup onOneNode(ClusterBackup backup, int nodeId) {

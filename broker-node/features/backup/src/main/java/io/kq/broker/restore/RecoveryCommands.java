@@ -11,8 +11,11 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.Terminals;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -71,7 +74,12 @@ public final class RecoveryCommands implements AutoCloseable {
     }
 
     private void withDirectoriesLocked(Runnable work) {
-        try (DirectoryHold hold = DirectoryHold.take(node.directories())) {
+        List<Path> directories = new ArrayList<>(node.directories());
+        Path metadata = node.metadataDirectory();
+        if (!directories.contains(metadata) && Files.isDirectory(metadata)) {
+            directories.add(metadata);
+        }
+        try (DirectoryHold hold = DirectoryHold.take(directories)) {
             hold.unusable().forEach(RecoveryCommands::rejectUnusable);
             work.run();
         }

@@ -2,6 +2,7 @@ package io.kq.broker.restore;
 
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.IdentityFile;
+import io.kq.broker.birth.MetadataLocation;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.TieringKeys;
@@ -16,7 +17,8 @@ import java.util.Optional;
 /**
  * A node that does not run, by its settings.
  *
- * @param directories the first one has the metadata
+ * @param directories the first one has the node's identity
+ * @param metadataDirectory {@code metadata.dir}; the Raft logs may not have moved there yet
  * @param peers the voters at the cluster's birth by their node ports
  * @param raftAddress where other voters will reach its Raft port
  * @param shardCount coordination shards of a new cluster
@@ -24,6 +26,7 @@ import java.util.Optional;
 public record StoppedNode(
         int id,
         List<Path> directories,
+        Path metadataDirectory,
         List<Peer> peers,
         HostPort raftAddress,
         int shardCount,
@@ -35,7 +38,7 @@ public record StoppedNode(
         peers = List.copyOf(peers);
     }
 
-    /** With the default retention and upload interval. */
+    /** With the default metadata directory, retention and upload interval. */
     public StoppedNode(
             int id,
             List<Path> directories,
@@ -45,6 +48,7 @@ public record StoppedNode(
         this(
                 id,
                 directories,
+                directories.get(0),
                 peers,
                 raftAddress,
                 shardCount,
@@ -74,6 +78,6 @@ public record StoppedNode(
     }
 
     Path raftDirectory() {
-        return new IdentityFile(firstDirectory()).raftDirectory();
+        return MetadataLocation.find(firstDirectory(), metadataDirectory).resolve("raft");
     }
 }

@@ -3,11 +3,14 @@ package io.kq.broker.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.birth.IdentityFile;
+import io.kq.broker.birth.MetadataMove;
 import io.kq.broker.config.HostPort;
 import io.kq.broker.config.HostPort.Peer;
+import io.kq.broker.config.StartRefusedException;
 import io.kq.protocol.backup.BackupFile;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Partition;
@@ -147,6 +150,72 @@ class ClusterRestoreTest {
         Files.setLastModifiedTime(log, FileTime.fromMillis(TAKEN - 1));
         restore(node);
         assertThat(node.firstDirectory().resolve("raft.kept/group/current")).exists();
+    }
+
+    /** A voter that has run with its Raft logs in {@code metadata}. */
+    private StoppedNode formerWith(Path metadata) throws Exception {
+        StoppedNode plain = former(0);
+        identityFile(0).write(identity(0).withRaftStarted());
+        Files.writeString(Files.createDirectories(plain.raftDirectory()).resolve("vote"), "old");
+        StoppedNode node = configured(plain, metadata);
+        start(node);
+        return node;
+    }
+
+    private static StoppedNode configured(StoppedNode node, Path metadata) {
+        return new StoppedNode(
+                node.id(),
+                node.directories(),
+                metadata,
+                node.peers(),
+                node.raftAddress(),
+                node.shardCount(),
+                node.retention(),
+                node.uploadInterval());
+    }
+
+    private static void start(StoppedNode node) throws Exception {
+        MetadataMove.settle(node.firstDirectory(), node.metadataDirectory(), RandomSource.secure())
+                .close();
+    }
+
+    @Test
+    void setsTheLogsInMetadataDirAsideAndKeepsTheWayBack() throws Exception {
+        Path metadata = directory.resolve("metadata");
+        StoppedNode node = formerWith(metadata);
+        Path wayBack = Files.move(node.firstDirectory(), directory.resolve("way-back"));
+        assertThat(described(node)).contains("set aside: " + metadata.resolve("raft"));
+
+        restore(node);
+        start(node);
+        assertThat(metadata.resolve("raft/restored/metadata")).exists();
+
+        Files.move(node.firstDirectory(), directory.resolve("abandoned"));
+        Files.move(wayBack, node.firstDirectory());
+        String next = catchThrowableOfType(StartRefusedException.class, () -> start(node)).next();
+        StoppedNode back = configured(node, Path.of(next.substring(next.indexOf('=') + 1)));
+        start(back);
+        assertThat(back.raftDirectory().resolve("vote")).hasContent("old");
+    }
+
+    @Test
+    void findsTheLogsOfAVolumeAtANewMountPoint() throws Exception {
+        StoppedNode before = formerWith(directory.resolve("metadata"));
+        Path mounted = Files.move(before.metadataDirectory(), directory.resolve("mounted"));
+        StoppedNode node = configured(before, mounted);
+        assertThat(node.raftDirectory().resolve("vote")).hasContent("old");
+
+        restore(node);
+        start(node);
+
+        assertThat(mounted.resolve("raft/restored/metadata")).exists();
+    }
+
+    @Test
+    void refusesTheMetadataDirOfAnotherNode() throws Exception {
+        Path metadata = formerWith(directory.resolve("metadata")).metadataDirectory();
+        refused(configured(former(1), metadata), "METADATA_MISMATCH");
+        assertThat(metadata.resolve("raft/vote")).hasContent("old");
     }
 
     @Test

@@ -102,6 +102,16 @@ public final class KafkaCluster implements AutoCloseable {
 
     /** The same with further settings, which override the cluster's. */
     public void startNode(int nodeId, List<String> more) {
+        List<String> all = new ArrayList<>(settingsOf(nodeId));
+        all.addAll(more);
+        nodes.put(nodeId, InJvmNode.start(dataDirectory(nodeId), all));
+    }
+
+    public Path dataDirectory(int nodeId) {
+        return directory.resolve("node-" + nodeId);
+    }
+
+    public List<String> settingsOf(int nodeId) {
         String voters =
                 IntStream.range(0, voterCount)
                         .mapToObj(id -> id + "@127.0.0.1:" + (ports[id] + 2))
@@ -119,8 +129,12 @@ public final class KafkaCluster implements AutoCloseable {
                                 "drain.timeout=2s"));
         settings.apply(nodeId)
                 .forEach(setting -> all.add(setting.replace("{id}", Integer.toString(nodeId))));
-        all.addAll(more);
-        nodes.put(nodeId, InJvmNode.start(directory.resolve("node-" + nodeId), all));
+        return all;
+    }
+
+    /** Starts stopped nodes at the same time, as voters need. */
+    public void startNodes(Collection<Integer> nodeIds) {
+        inParallel(nodeIds.stream().map(id -> () -> startNode(id)));
     }
 
     /** Stops a node in an orderly way, and fails if it has had a fault. */

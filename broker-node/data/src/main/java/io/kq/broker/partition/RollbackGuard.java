@@ -1,0 +1,254 @@
+package io.kq.broker.partition;
+
+import io.kq.broker.partition.files.SeenMetadata;
+import io.kq.broker.partition.files.SeenMetadata.Verdict;
+import io.kq.log.PartitionLog;
+import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.MetadataDelta;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps metadata that has gone back in time from acting on newer logs. It would delete the topics
+ * that it does not know, and elect leaders in epochs that the logs have passed.
+ *
+ * <p>A log that the metadata does not assign to this node may be deleted only if the quorum's
+ * history includes a state that did assign it: a later record must then have removed it.
+ *
+ * <p>On the registry's loop, except for {@link #close}.
+ */
+final class RollbackGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(RollbackGuard.class);
+
+    private final int nodeId;
+    private final DiskHistory disks;
+    private final Executor background;
+
+    /** What earlier processes saved. */
+    private final List<SeenMetadata> found;
+
+    /** Replicas that a state in the quorum's history assigned to this node. */
+    private final Set<TopicIdPartition> accountedFor = new HashSet<>();
+
+    /** The quorum has recorded the controlled shutdown that closed the directories. */
+    private boolean shutdownRecorded;
+
+    /** The quorum lacks the registration under which the directories were closed. */
+    private boolean registrationLost;
+
+    private boolean admitted;
+    private boolean refused;
+
+    /** The image of the last save that was started. */
+    private MetadataImage saving = MetadataImage.EMPTY;
+
+    private volatile boolean saveInProgress;
+
+    /** The newest that was read or written. Guarded by this. */
+    private SeenMetadata saved;
+
+    /** Nothing is written any more. Guarded by this. */
+    private boolean sealed;
+
+    /** Blocking: reads the directories. */
+    RollbackGuard(int nodeId, DiskHistory disks, Executor background) {
+        this.nodeId = nodeId;
+        this.disks = disks;
+        this.background = background;
+        this.found = disks.read();
+        this.saved =
+                found.stream()
+                        .max(Comparator.comparingLong(SeenMetadata::sequence))
+                        .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), false));
+    }
+
+    boolean hasRefused() {
+        return refused;
+    }
+
+    /** Whether the registry may act on this change. */
+    boolean accepts(MetadataDelta delta) {
+        if (!admitted) {
+            observeRegistration(delta.after());
+        } else if (!refused && forks(delta)) {
+            refuse(lacks(delta.before().cluster().lastBatchSequence()));
+        }
+        return !refused;
+    }
+
+    /** Below {@code metadata.version} 10, the last registration is all that both sides record. */
+    private void observeRegistration(MetadataImage image) {
+        Optional<BrokerImage> self = image.broker(nodeId);
+        if (self.isEmpty()
+                || disks.cleanBrokerEpoch().isEmpty()
+                || found.stream().anyMatch(seen -> seen.term().isPresent())) {
+            return;
+        }
+        long clean = disks.cleanBrokerEpoch().getAsLong();
+        long known = self.get().brokerEpoch();
+        shutdownRecorded |= known == clean && self.get().shuttingDown();
+        // A broker epoch is the sequence of the batch that registered it.
+        registrationLost |= known < clean && image.cluster().lastBatchSequence() >= clean;
+    }
+
+    /** The voters were restored while this node was running, and have overtaken it. */
+    private static boolean forks(MetadataDelta delta) {
+        SeenMetadata before = SeenMetadata.of(delta.before().cluster(), Set.of());
+        // Without terms, the restarted voters show it: they registered in batches already seen.
+        return before.in(delta.after().cluster()) == Verdict.LOST
+                || delta.changedBrokers().stream()
+                        .anyMatch(id -> registeredUnseen(id, delta, before.sequence()));
+    }
+
+    private static boolean registeredUnseen(int brokerId, MetadataDelta delta, long sequence) {
+        Optional<BrokerImage> was = delta.before().broker(brokerId);
+        Optional<BrokerImage> now = delta.after().broker(brokerId);
+        return was.isPresent()
+                && now.isPresent()
+                && now.get().brokerEpoch() <= sequence
+                && !now.get().incarnationId().equals(was.get().incarnationId());
+    }
+
+    /**
+     * Whether replicas may take roles and be deleted from now on.
+     *
+     * @param image the first that shows this process as registered
+     */
+    boolean admits(MetadataImage image, Map<TopicIdPartition, HostedPartition> hosted) {
+        Optional<String> lost = evidenceOfLoss(image);
+        if (lost.isPresent() && !disks.allowsRollback()) {
+            refuse(lost.get());
+        }
+        hosted.values().forEach(here -> here.log().ifPresent(log -> checkEpoch(log, image)));
+        if (refused) {
+            return false;
+        }
+        if (lost.isPresent()) {
+            LOG.warn(
+                    "METADATA_ROLLED_BACK: starting because metadata.allow.rollback=true, although"
+                            + " {}. Remove the setting after this start",
+                    lost.get());
+            shutdownRecorded = false;
+        } else {
+            found.stream()
+                    .filter(seen -> seen.in(image.cluster()) == Verdict.INCLUDED)
+                    .forEach(seen -> accountedFor.addAll(seen.replicas()));
+        }
+        admitted = true;
+        disks.onAdmitted();
+        return true;
+    }
+
+    private Optional<String> evidenceOfLoss(MetadataImage image) {
+        long registration = image.broker(nodeId).orElseThrow().brokerEpoch();
+        for (SeenMetadata seen : found) {
+            Verdict verdict = seen.in(image.cluster());
+            if (verdict == Verdict.LOST || registration <= seen.sequence()) {
+                return Optional.of(lacks(seen.sequence()));
+            }
+            // Each refused start advances the quorum, so its sequence proves nothing any more.
+            if (verdict == Verdict.UNKNOWN && seen.refused()) {
+                return Optional.of(
+                        "an earlier start found that (if the newer metadata is back since, start"
+                                + " once with metadata.allow.rollback=true)");
+            }
+        }
+        long clean = disks.cleanBrokerEpoch().orElse(-1);
+        boolean withoutTerms = found.stream().allMatch(seen -> seen.term().isEmpty());
+        return registrationLost || (withoutTerms && registration <= clean)
+                ? Optional.of(lacks(clean))
+                : Optional.empty();
+    }
+
+    /**
+     * Refuses if a log that was just opened is ahead of the image. There is no override: its leader
+     * would reject every write, and a follower would truncate acknowledged records.
+     */
+    void checkEpoch(PartitionLog log, MetadataImage image) {
+        TopicIdPartition id = log.partition();
+        Optional<PartitionImage> partition = image.partition(id);
+        if (partition.isPresent() && log.lastLeaderEpoch() > partition.get().leaderEpoch()) {
+            String topic = image.topic(id.topicId()).orElseThrow().name();
+            refuse(
+                    "the log of "
+                            + new TopicPartition(topic, id.partition())
+                            + " has leader epoch "
+                            + log.lastLeaderEpoch()
+                            + ", but the quorum has only "
+                            + partition.get().leaderEpoch());
+        }
+    }
+
+    /** Whether the metadata has removed this log, which it does not assign to this node. */
+    boolean explains(TopicIdPartition stray) {
+        return shutdownRecorded || accountedFor.contains(stray);
+    }
+
+    private static String lacks(long sequence) {
+        return "the node has seen metadata batch " + sequence + ", which the quorum has lost";
+    }
+
+    private void refuse(String evidence) {
+        if (refused) {
+            return;
+        }
+        refused = true;
+        synchronized (this) {
+            seal(saved.asRefused());
+        }
+        disks.onRollback(evidence);
+    }
+
+    /**
+     * Saves in the background if a topic has changed. Other changes wait for the shutdown, so an
+     * idle node does not write, and snapshots of its volumes may be moments apart.
+     */
+    void tick(MetadataImage image, Supplier<Set<TopicIdPartition>> replicas) {
+        if (!admitted || refused || saveInProgress || !differs(image, saving)) {
+            return;
+        }
+        saving = image;
+        saveInProgress = true;
+        SeenMetadata seen = SeenMetadata.of(image.cluster(), replicas.get());
+        background.execute(() -> save(seen));
+    }
+
+    /** Images share what has not changed. */
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean differs(MetadataImage image, MetadataImage other) {
+        return image.topics() != other.topics()
+                || image.cluster().featureLevels() != other.cluster().featureLevels();
+    }
+
+    private synchronized void save(SeenMetadata seen) {
+        if (!sealed) {
+            disks.write(seen);
+            saved = seen;
+        }
+        saveInProgress = false;
+    }
+
+    private synchronized void seal(SeenMetadata last) {
+        save(last);
+        sealed = true;
+    }
+
+    /** Saves for the last time, after the loop has ended. Blocking. */
+    void close(MetadataImage image, Set<TopicIdPartition> replicas) {
+        if (admitted) {
+            seal(SeenMetadata.of(image.cluster(), replicas));
+        }
+    }
+}

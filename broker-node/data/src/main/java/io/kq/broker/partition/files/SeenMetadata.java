@@ -1,0 +1,53 @@
+package io.kq.broker.partition.files;
+
+import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import io.kq.metadata.record.ControllerTerm;
+import io.kq.protocol.TopicIdPartition;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The newest metadata that a data directory has seen. Pure.
+ *
+ * @param sequence of the last metadata batch
+ * @param term of that batch; empty below {@code metadata.version} 10
+ * @param replicas the logs that this metadata accounted for
+ * @param refused the node has since refused to run with the quorum's metadata
+ */
+public record SeenMetadata(
+        long sequence,
+        Optional<ControllerTerm> term,
+        Set<TopicIdPartition> replicas,
+        boolean refused) {
+
+    /** Whether the quorum's history has what was seen. */
+    public enum Verdict {
+        INCLUDED,
+        LOST,
+        UNKNOWN
+    }
+
+    public SeenMetadata {
+        replicas = Set.copyOf(replicas);
+    }
+
+    public static SeenMetadata of(ClusterInfo cluster, Set<TopicIdPartition> replicas) {
+        long sequence = cluster.lastBatchSequence();
+        return new SeenMetadata(sequence, cluster.termAt(sequence), replicas, false);
+    }
+
+    public SeenMetadata asRefused() {
+        return new SeenMetadata(sequence, term, replicas, true);
+    }
+
+    /** {@code current} was committed after this was seen, so it cannot merely lag. */
+    public Verdict in(ClusterInfo current) {
+        if (current.lastBatchSequence() < sequence) {
+            return Verdict.LOST;
+        }
+        if (term.isEmpty() || current.mayHaveDroppedTermAt(sequence)) {
+            return Verdict.UNKNOWN;
+        }
+        return term.equals(current.termAt(sequence)) ? Verdict.INCLUDED : Verdict.LOST;
+    }
+}

@@ -1,0 +1,90 @@
+package io.kq.broker.partition.files;
+
+import io.kq.metadata.record.ControllerTerm;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.io.ChecksummedFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file {@code seen-metadata} of a data directory: a line for the position, then a line for each
+ * topic with the partitions that the node hosts. Blocking; one writer at a time.
+ */
+public final class SeenMetadataFile {
+    private static final Logger LOG = LoggerFactory.getLogger(SeenMetadataFile.class);
+
+    private final ChecksummedFile file;
+
+    /** The cluster id is in the header because a restored cluster has another history. */
+    public SeenMetadataFile(Path dataDirectory, String clusterId) {
+        this.file =
+                new ChecksummedFile(
+                        dataDirectory.resolve("seen-metadata"), "kq-seen-metadata 1 " + clusterId);
+    }
+
+    /** Empty if the file is missing, damaged or of another cluster. */
+    public Optional<SeenMetadata> read() {
+        try {
+            List<String> lines = file.read();
+            return lines.isEmpty() ? Optional.empty() : Optional.of(parse(lines));
+        } catch (IOException e) {
+            LOG.warn("Ignored the saved metadata position: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static SeenMetadata parse(List<String> lines) {
+        Set<TopicIdPartition> replicas = new HashSet<>();
+        for (String line : lines.subList(1, lines.size())) {
+            String[] fields = line.split(" ", -1);
+            UUID topicId = UUID.fromString(fields[0]);
+            for (int i = 1; i < fields.length; i++) {
+                replicas.add(new TopicIdPartition(topicId, Integer.parseInt(fields[i])));
+            }
+        }
+        String[] position = lines.get(0).split(" ", -1);
+        Optional<ControllerTerm> term =
+                position.length == 2
+                        ? Optional.empty()
+                        : Optional.of(
+                                new ControllerTerm(
+                                        Long.parseLong(position[2]),
+                                        Long.parseLong(position[3]),
+                                        Long.parseLong(position[4])));
+        return new SeenMetadata(
+                Long.parseLong(position[0]), term, replicas, Boolean.parseBoolean(position[1]));
+    }
+
+    /** A failure is only logged: an outdated file detects less, and explains fewer logs. */
+    public void write(SeenMetadata seen) {
+        Map<UUID, StringBuilder> topics = new TreeMap<>();
+        for (TopicIdPartition id : seen.replicas()) {
+            topics.computeIfAbsent(id.topicId(), topicId -> new StringBuilder(topicId.toString()))
+                    .append(' ')
+                    .append(id.partition());
+        }
+        List<String> lines = new ArrayList<>();
+        String term = seen.term().map(SeenMetadataFile::format).orElse("");
+        lines.add(seen.sequence() + " " + seen.refused() + term);
+        topics.values().forEach(line -> lines.add(line.toString()));
+        try {
+            file.write(lines);
+        } catch (IOException e) {
+            LOG.warn("Failed to save the metadata position file={}: {}", file.path(), e.toString());
+        }
+    }
+
+    private static String format(ControllerTerm term) {
+        return " " + term.term() + " " + term.firstSequence() + " " + term.startedAtMillis();
+    }
+}

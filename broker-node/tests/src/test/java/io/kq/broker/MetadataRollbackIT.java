@@ -1,0 +1,286 @@
+package io.kq.broker;
+
+import static io.kq.runtime.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.feature.NodeEnvironment;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.kafka.testing.KafkaCluster;
+import io.kq.client.ClientConfig;
+import io.kq.client.KqAdmin;
+import io.kq.runtime.Clock;
+import io.kq.runtime.NodeWatch;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Threads;
+import io.kq.runtime.heap.MemoryPlan;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The volumes of {@code metadata.dir} go back in time, and the data directories do not. */
+class MetadataRollbackIT {
+    private static final String REFUSED = "METADATA_ROLLED_BACK";
+
+    @TempDir private Path directory;
+
+    @SuppressWarnings("NullAway.Init") // each test starts its own
+    private KafkaCluster cluster;
+
+    private int swaps;
+
+    private void start(int nodeCount, int voterCount) {
+        cluster =
+                KafkaCluster.start(
+                        directory,
+                        nodeCount,
+                        voterCount,
+                        id -> List.of("metadata.dir=" + metadata(id)));
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void aNodeRefusesUntilTheNewerMetadataIsBackOrTheClusterIsRestored() throws Exception {
+        start(1, 1);
+        create("old", 0);
+        cluster.stopNode(0);
+        Path snapshot = copy(metadata(0), directory.resolve("snapshot"));
+        cluster.startNode(0);
+        create("young", 0);
+        assertThat(append("old")).isEqualTo(1);
+        cluster.stopNode(0);
+
+        Path newer = replaceMetadata(0, snapshot);
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        replaceMetadata(0, newer);
+        cluster.startNode(0);
+        assertThat(append("young")).isEqualTo(1);
+        cluster.stopNode(0);
+
+        replaceMetadata(0, snapshot);
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        restore(0);
+        cluster.startNode(0);
+        assertThat(append("old")).isEqualTo(2);
+        assertThat(logs(0, "young")).singleElement().asString().endsWith(".kept");
+    }
+
+    @Test
+    void threeVotersRefuseAndKeepEveryReplica() throws Exception {
+        List<Integer> all = List.of(0, 1, 2);
+        start(3, 3);
+        create("old", 0, 1, 2);
+        cluster.stopWithoutDraining(all);
+        for (int id : all) {
+            copy(metadata(id), directory.resolve("snapshot-" + id));
+        }
+        cluster.startNodes(all);
+        create("young", 0, 1, 2);
+        assertThat(append("old")).isEqualTo(1);
+        cluster.stopWithoutDraining(all);
+        for (int id : all) {
+            replaceMetadata(id, directory.resolve("snapshot-" + id));
+        }
+
+        assertThat(refusals(0, 1, 2)).hasSizeGreaterThan(1).containsOnly(REFUSED);
+
+        restore(0, 1, 2);
+        cluster.startNodes(all);
+        assertThat(append("old")).isEqualTo(2);
+        for (int id : all) {
+            assertThat(logs(id, "young")).singleElement().asString().endsWith(".kept");
+        }
+    }
+
+    @Test
+    void aBrokerDeletesWhatWasRemovedWhileItWasDownAndSetsAsideWhatWasLost() throws Exception {
+        start(2, 1);
+        create("deleted", 1);
+        create("moved", 0, 1);
+        cluster.stopWithoutDraining(List.of(1));
+        try (Admin admin = cluster.admin()) {
+            admin.deleteTopics(List.of("deleted")).all().get();
+            admin.alterPartitionReassignments(
+                            Map.of(
+                                    new TopicPartition("moved", 0),
+                                    Optional.of(new NewPartitionReassignment(List.of(0)))))
+                    .all()
+                    .get();
+            eventually(
+                    "moved",
+                    () -> admin.listPartitionReassignments().reassignments().get().isEmpty());
+        }
+        cluster.stopNode(0);
+        Path snapshot = copy(metadata(0), directory.resolve("snapshot"));
+        Path voterData = copy(cluster.dataDirectory(0), directory.resolve("voter-data"));
+        cluster.startNodes(List.of(0, 1));
+        eventually("the disk is freed", () -> logs(1, "").isEmpty());
+
+        create("young", 1);
+        cluster.stopWithoutDraining(List.of(0, 1));
+        replaceMetadata(0, snapshot);
+        replace(cluster.dataDirectory(0), voterData);
+        cluster.startNode(0);
+        assertThat(refusals(1)).containsExactly(REFUSED);
+
+        cluster.startNode(1, List.of("metadata.allow.rollback=true"));
+        eventually("reported", () -> findings().contains("stray_logs"));
+        eventually("set aside", () -> logs(1, "young").get(0).toString().endsWith(".stray"));
+        Path stray = logs(1, "young").get(0);
+        assertThat(Files.readAllBytes(stray.resolve("00000000000000000000.log")))
+                .containsSequence("young".getBytes(UTF_8));
+        Files.move(stray, directory.resolve("removed"));
+        eventually("no longer reported", () -> !findings().contains("stray_logs"));
+    }
+
+    private Path metadata(int nodeId) {
+        return directory.resolve("metadata-" + nodeId);
+    }
+
+    /** With one record. */
+    private void create(String topic, Integer... replicas) throws Exception {
+        try (Admin admin = cluster.admin()) {
+            admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(replicas)))))
+                    .all()
+                    .get();
+        }
+        cluster.awaitApplied();
+        assertThat(append(topic)).isZero();
+    }
+
+    private long append(String topic) throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer = cluster.producer(Map.of())) {
+            return producer.send(new ProducerRecord<>(topic, topic.getBytes(UTF_8))).get().offset();
+        }
+    }
+
+    private List<String> findings() {
+        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrapServers()))) {
+            return admin.healthReport().join().findings().stream().map(f -> f.code()).toList();
+        }
+    }
+
+    /** The directories of the topics whose names start with {@code prefix}. */
+    private List<Path> logs(int nodeId, String prefix) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> all = Files.list(cluster.dataDirectory(nodeId).resolve("partitions"))) {
+            for (Path log : all.toList()) {
+                if (prefix.isEmpty()
+                        || Files.readString(log.resolve("partition.properties"))
+                                .contains("topic.name=" + prefix)) {
+                    found.add(log);
+                }
+            }
+        }
+        return found;
+    }
+
+    private NodeConfig config(int nodeId) {
+        return InJvmNode.config(
+                cluster.dataDirectory(nodeId), cluster.settingsOf(nodeId).toArray(String[]::new));
+    }
+
+    /** Starts the nodes until a majority has ended. The rest could wait for a quorum for ever. */
+    private List<String> refusals(int... nodeIds) {
+        List<StopSequence> stops = new ArrayList<>();
+        List<CompletableFuture<Optional<String>>> outcomes = new ArrayList<>();
+        for (int id : nodeIds) {
+            StopSequence stop = new StopSequence();
+            stops.add(stop);
+            outcomes.add(
+                    CompletableFuture.supplyAsync(
+                            () -> attemptStart(id, stop),
+                            task -> Threads.named("test-node").newThread(task).start()));
+        }
+        eventually(
+                "most starts end",
+                () ->
+                        outcomes.stream().filter(CompletableFuture::isDone).count()
+                                > stops.size() / 2);
+        stops.forEach(StopSequence::abandonStart);
+        return outcomes.stream().flatMap(outcome -> outcome.join().stream()).toList();
+    }
+
+    /** Empty if the start was abandoned. */
+    private Optional<String> attemptStart(int nodeId, StopSequence stop) {
+        NodeWatch watch = new NodeWatch();
+        try {
+            Node.start(
+                    config(nodeId),
+                    new NodeEnvironment(
+                            Clock.system(),
+                            RandomSource.secure(),
+                            watch,
+                            InJvmNode.HOST,
+                            MemoryPlan.PROCESS),
+                    stop);
+            return Optional.of("started");
+        } catch (StartRefusedException refused) {
+            return Optional.of(refused.reason());
+        } catch (CompletionException abandoned) {
+            assertThat(abandoned).hasMessageContaining("stopped while it was starting");
+            return Optional.empty();
+        } finally {
+            stop.run();
+            watch.stopped();
+        }
+    }
+
+    /** What the error tells the operator to do. */
+    private void restore(int... nodeIds) {
+        String file = directory.resolve("last.backup").toString();
+        command(0, "server", "backup", file);
+        for (int id : nodeIds) {
+            command(id, "server", "restore", file, "--execute");
+        }
+    }
+
+    private void command(int nodeId, String... words) {
+        PrintStream out = new PrintStream(OutputStream.nullOutputStream(), true, UTF_8);
+        new OfflineCommands(config(nodeId), InJvmNode.HOST, out, out).run(Arguments.parse(words));
+    }
+
+    private Path replaceMetadata(int nodeId, Path snapshot) throws IOException {
+        return replace(metadata(nodeId), snapshot);
+    }
+
+    /** Returns what was there. */
+    private Path replace(Path volume, Path snapshot) throws IOException {
+        Path replaced = Files.move(volume, directory.resolve("replaced-" + swaps++));
+        copy(snapshot, volume);
+        return replaced;
+    }
+
+    private static Path copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+        return to;
+    }
+}
