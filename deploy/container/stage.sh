@@ -26,6 +26,14 @@ install -d -m 1777 "$root"/{var/lib/{kq,kafka{,/data}},bitnami{,/kafka{,/data}},
 install -d -m 777 "$root"/{etc/kafka{,/secrets,/docker},etc/confluent/docker,mnt/shared/config,var/log/kafka} \
   "$root"/opt/{{,bitnami/}kafka/{config,logs},bitnami/kafka/config/certs,bitnami/scripts/kafka}
 
+# Placeholders for Kafka's sample settings. The node refuses to start after an edit of one (SampleFiles).
+install -d -m 777 "$root"/{etc/kafka,opt/{,bitnami/}kafka/config}/kraft
+for sample in "$root"/{etc/kafka{,/kraft},opt/kafka/config{,/kraft},opt/bitnami/kafka/config/kraft}/{server,broker,controller}.properties \
+  "$root"/{etc/kafka/docker/server.properties,opt/bitnami/kafka/config/server.properties.original}; do
+  install -m 666 /dev/stdin "$sample.placeholder" <<<'# Placeholder: this image has no sample settings.'
+  ln -sf "${sample##*/}.placeholder" "$sample"
+done
+
 link_tool() { # link_tool NAME TARGET
   local path
   for path in {opt/kq,usr}/bin/"$1" opt/{kq,kafka,bitnami/kafka}/bin/"$1.sh"; do ln -sfnr "$root/$2" "$root/$path"; done
@@ -48,6 +56,9 @@ bitnami=$root/opt/bitnami/scripts/kafka
 install -m 777 "$here/start-scripts/step" "$bitnami/setup.sh"
 echo /usr/local/bin/kq-properties /etc/kafka/kafka.properties >>"$root/etc/confluent/docker/configure"
 echo /usr/local/bin/kq-properties /opt/bitnami/kafka/config/server.properties >>"$bitnami/setup.sh"
+for library in kafka-env lib{bitnami,file,fs,hook,kafka,log,net,os,persistence,service,validations,version}; do
+  install -m 755 "$here/script-library" "${bitnami%/*}/$library.sh"
+done
 for script in run.sh entrypoint.sh; do
   install -m 777 "$here/start-scripts/launch" "$bitnami/$script"
   ln -sfr "$bitnami/$script" "$root/$script"

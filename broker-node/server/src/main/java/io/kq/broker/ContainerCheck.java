@@ -115,7 +115,12 @@ final class ContainerCheck {
             }
             List<String> missing = scripts.missingFiles();
             missing.forEach(
-                    path -> warn(name, "a script uses " + path + ", which kq's image lacks"));
+                    path ->
+                            warn(
+                                    name,
+                                    "a script uses "
+                                            + path
+                                            + ", which is only a placeholder in kq's image"));
             if (!scripts.startBroker()) {
                 out.println("# " + name + ": seems to start no broker; its command is not checked");
                 return false;

@@ -63,7 +63,7 @@ public record ContainerFiles(Path root, Map<String, Path> mounts) implements Ima
 
     @Override
     public boolean exists(String path) {
-        return Files.exists(resolve(path));
+        return Files.exists(resolve(path)) && !SampleFiles.isUntouched(path, resolve(path));
     }
 
     /** False if one cannot be read, which whoever reads it reports. */

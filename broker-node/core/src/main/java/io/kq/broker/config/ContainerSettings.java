@@ -97,6 +97,7 @@ public final class ContainerSettings {
                 started.add(path);
             }
         }
+        SampleFiles.refuseLostEdits(applied(started, files), variables, files);
         return translate(mounted(started, files, List.of()), variables, files, notes);
     }
 
@@ -112,12 +113,13 @@ public final class ContainerSettings {
             Consumer<String> notes) {
         List<Property> arguments = overrides.stream().map(ContainerSettings::override).toList();
         boolean isGenerated = GENERATED_FILES.contains(path);
-        if (path.equals(APACHE_FILE) && !files.exists(path)) {
-            throw withoutSample();
+        if (SampleFiles.PATHS.contains(path) && !files.exists(path)) {
+            throw withoutSample(path);
         }
         if (isGenerated
                 && !startedFiles(files).contains(path)
                 && (areGiven(variables, files) || !overrides.isEmpty())) {
+            SampleFiles.refuseLostEdits(applied(startedFiles(files), files), variables, files);
             return Optional.of(
                     translate(
                             mounted(startedFiles(files), files, arguments),
@@ -125,6 +127,8 @@ public final class ContainerSettings {
                             files,
                             notes));
         }
+        SampleFiles.refuseLostEdits(
+                isGenerated ? applied(List.of(path), files) : List.of(path), variables, files);
         List<Property> lines = load(path, files);
         List<Property> all = Stream.concat(lines.stream(), arguments.stream()).toList();
         boolean hasOwnId =
@@ -139,17 +143,24 @@ public final class ContainerSettings {
                         ? mounted(List.of(path), files, arguments)
                         : new BrokerFiles(List.of(), lines, Edits.NONE, arguments, false);
         if (path.equals(APACHE_FILE) && given.signOfWholeFile().isEmpty()) {
-            throw withoutSample();
+            throw withoutSample(path);
         }
         return Optional.of(translate(given, variables, files, notes));
     }
 
+    /** The files that {@link #mounted} reads. */
+    private static List<String> applied(List<String> started, ContainerFiles files) {
+        return Stream.of(started, List.of(BASE_FILE), editedFiles(files))
+                .flatMap(List::stream)
+                .toList();
+    }
+
     /** Kafka would ignore the variables, and a script may have tried to edit the sample. */
-    private static StartRefusedException withoutSample() {
+    private static StartRefusedException withoutSample(String path) {
         return StartRefusedException.config(
                 ConfigSources.UNRESOLVED,
                 "kafka-server-start needs a whole settings file, and this image has no sample at "
-                        + APACHE_FILE,
+                        + path,
                 "mount the file, or set KAFKA_ variables and call /etc/kafka/docker/run");
     }
 

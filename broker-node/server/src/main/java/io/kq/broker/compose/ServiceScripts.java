@@ -54,7 +54,10 @@ public final class ServiceScripts {
         return (startAndInit.text() + service.healthCheck()).contains("--zookeeper");
     }
 
-    /** The files of Kafka's images that they use, and that nothing mounts or writes. */
+    /**
+     * The files of Kafka's images that they use, and that nothing mounts or writes. kq's image has
+     * placeholders.
+     */
     public List<String> missingFiles() {
         return matches(ONLY_IN_KAFKAS_IMAGES, startAndInit.text())
                 .filter(path -> !files.exists(path) && !startAndInit.writes(path))
