@@ -45,11 +45,11 @@ public record MirrorNote(String mirror, Kind kind, String key, String value) imp
          * those records had arrived.
          */
         COMPACTABLE,
-        /** The source's last value of a retention config, for a copy that has its own. */
+        /** The source's last retention config or log start, for a copy with its own retention. */
         RETENTION,
         /** How access, durability or retention differed from the source's at the last sync. */
         DEVIATION,
-        /** A copy's own retention is suspended, because the source's configs cannot be read. */
+        /** Only version 0.5.0 writes and obeys it: a copy's own retention is suspended. */
         STANDBY_HOLD,
         /** Retention and compaction are suspended since a failover, for the same reason. */
         FAILOVER_HOLD,

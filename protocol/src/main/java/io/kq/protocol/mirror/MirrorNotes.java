@@ -67,6 +67,9 @@ public final class MirrorNotes {
     /** The source's registry has not been read since a failover. */
     public static final Key<Boolean> LATE_SCHEMAS = flag(Kind.LATE_SCHEMAS, "registry");
 
+    /** Tells a {@link #sourceStart} from the other notes of its kind. */
+    public static final String SOURCE_START_SUFFIX = " log.start.offset";
+
     private MirrorNotes() {}
 
     /** The ACL follows the source. */
@@ -171,12 +174,14 @@ public final class MirrorNotes {
         return new Key<>(Kind.RETENTION, topic + " " + config, NUMBER);
     }
 
-    /** The values of the cleanup configs under which a read-only copy is not cleaned. */
-    public static Key<List<String>> standbyHold(UUID topicId) {
-        return new Key<>(Kind.STANDBY_HOLD, topicId.toString(), LIST);
+    /** The source's log start offset. Version 0.5.0 keeps this note, and ignores it. */
+    public static Key<Long> sourceStart(TopicIdPartition partition) {
+        return new Key<>(Kind.RETENTION, text(partition) + SOURCE_START_SUFFIX, NUMBER);
     }
 
-    /** The same for a topic that has failed over. */
+    /**
+     * The values of the cleanup configs under which a topic that has failed over is not cleaned.
+     */
     public static Key<List<String>> failoverHold(UUID topicId) {
         return new Key<>(Kind.FAILOVER_HOLD, topicId.toString(), LIST);
     }

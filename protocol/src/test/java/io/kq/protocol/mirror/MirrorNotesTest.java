@@ -119,9 +119,13 @@ class MirrorNotesTest {
                 -1L,
                 "RETENTION|orders retention.ms|-1");
         assertStored(
-                MirrorNotes.standbyHold(BY_ID.topicId()),
+                MirrorNotes.sourceStart(BY_ID),
+                40L,
+                "RETENTION|" + ID + "-" + BY_ID.partition() + " log.start.offset|40");
+        assertStored(
+                MirrorNotes.failoverHold(BY_ID.topicId()),
                 List.of("compact,delete", "5000", "", "", ""),
-                "STANDBY_HOLD|" + ID + "|compact,delete;5000;;;");
+                "FAILOVER_HOLD|" + ID + "|compact,delete;5000;;;");
         assertStored(
                 MirrorNotes.failoverHold(BY_ID.topicId()),
                 List.of("", "", "", "", ""),

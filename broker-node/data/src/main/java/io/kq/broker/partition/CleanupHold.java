@@ -35,13 +35,11 @@ public final class CleanupHold {
 
     public static boolean applies(TopicImage topic, MetadataImage image) {
         MirroredTopic copy = topic.mirror().orElse(null);
-        if (copy == null) {
+        if (copy == null || copy.isReadOnly()) {
             return false;
         }
-        MirrorNote.Kind kind =
-                copy.isReadOnly() ? MirrorNote.Kind.STANDBY_HOLD : MirrorNote.Kind.FAILOVER_HOLD;
         return image.mirrors()
-                .note(copy.mirror(), kind, topic.id().toString())
+                .note(copy.mirror(), MirrorNote.Kind.FAILOVER_HOLD, topic.id().toString())
                 .filter(doubted -> isUnchanged(topic, doubted))
                 .isPresent();
     }

@@ -76,7 +76,13 @@ record Retention(
 
     private void retain(PartitionLeader leader, TopicImage topic, long endMax) {
         if (!topic.isTiered()) {
-            leader.reads().trimming().retain(policy(topic), endMax, clock.epochMillis());
+            LogTrimming trimming = leader.reads().trimming();
+            RetentionPolicy policy = policy(topic);
+            long nowMillis = clock.epochMillis();
+            long unheld =
+                    SourceHold.of(leader.log().partition(), policy, image.get())
+                            .deletableEnd(limits -> trimming.expiredEnd(limits, nowMillis));
+            trimming.retain(policy, Math.min(endMax, unheld), nowMillis);
         }
     }
 

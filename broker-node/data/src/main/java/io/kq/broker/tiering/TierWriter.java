@@ -1,5 +1,6 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.SourceHold;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
@@ -262,7 +263,13 @@ final class TierWriter {
                         || now.isAtLeast(services.config().retentionInterval(), retainedAt))) {
             retainedAt = now;
             RetentionPolicy policy = retention.apply(topic);
-            long start = held.retainedFrom(log, policy, one -> retainedFrom(one, pointer, now));
+            long unheld =
+                    SourceHold.of(log.id(), policy, services.image().get())
+                            .deletableEnd(one -> retainedFrom(one, pointer, now));
+            long start =
+                    Math.min(
+                            unheld,
+                            held.retainedFrom(log, policy, one -> retainedFrom(one, pointer, now)));
             if (start > pointer.startOffset()) {
                 Invariant.checkOrder(
                         start, log.highWatermark(), "retained start <= high watermark", log.id());

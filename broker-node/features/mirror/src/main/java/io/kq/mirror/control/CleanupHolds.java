@@ -1,25 +1,31 @@
 package io.kq.mirror.control;
 
 import io.kq.broker.partition.CleanupHold;
+import io.kq.broker.partition.SourceHold;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.compare.Effects;
 import io.kq.mirror.source.SourceAdmin;
 import io.kq.mirror.source.SourceCluster;
+import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.Target;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
+import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorNote.Kind;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorSelection.Part;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts and ends each {@link CleanupHold}. The deletions wait instead of the copying, because a
- * record that was never copied is lost at a failover.
+ * Starts and ends each {@link CleanupHold} and {@link SourceHold}. The deletions wait instead of
+ * the copying, because a record that was never copied is lost at a failover.
  */
 record CleanupHolds(Target target) {
 
@@ -28,46 +34,70 @@ record CleanupHolds(Target target) {
                 && !target.link().selection().skipped().contains(Part.TOPIC_CONFIGS);
     }
 
-    /**
-     * Holds the copies that have their own retention. The others delete only what the source has.
-     *
-     * @param current those that have just got the source's configs, whose holds end
-     */
-    void holdCopiesExcept(Set<String> current) {
-        List<TopicImage> stale = staleCopies(current);
-        // Renewing a note would overrule a config that the operator has set since.
-        Set<String> noted = target.noted(Kind.STANDBY_HOLD);
-        put(Kind.STANDBY_HOLD, stale.stream().filter(one -> !noted.contains(key(one))).toList());
-        stale.forEach(topic -> noted.remove(key(topic)));
-        target.forget(Kind.STANDBY_HOLD, noted);
-    }
-
-    /** The same after a sync. A copy whose original is gone has no configs to wait for. */
-    void holdCopiesExcept(Set<String> current, Round round) {
-        Set<String> exempt = new HashSet<>(current);
-        List<TopicImage> stale = staleCopies(current);
-        if (!stale.isEmpty()) {
-            SourceCluster cluster =
-                    round.source().cluster(stale.stream().map(TopicImage::name).toList());
-            stale.stream()
-                    .filter(topic -> isDeleted(topic, cluster))
-                    .forEach(topic -> exempt.add(topic.name()));
+    /** Moves each {@link SourceHold} to the source's log start. It ends with the source's topic. */
+    void followSourceStarts(Round round) {
+        List<TopicImage> held =
+                target.topics().stream()
+                        .filter(topic -> SourceHold.appliesTo(topic, target.image()))
+                        .toList();
+        if (held.isEmpty()) {
+            return;
         }
-        holdCopiesExcept(exempt);
+        // Only a request by name tells a deleted topic from a hidden one.
+        SourceCluster cluster =
+                round.source().cluster(held.stream().map(TopicImage::name).toList());
+        Map<TopicPartition, SourceCluster.Route> routes = new HashMap<>();
+        for (TopicPartition partition : Target.partitionsOf(held)) {
+            cluster.route(partition).ifPresent(route -> routes.put(partition, route));
+        }
+        Map<TopicPartition, Long> starts = new HashMap<>();
+        try {
+            starts.putAll(round.source().startOffsets(routes));
+        } catch (SourceException e) {
+            round.report()
+                    .differs("Retention waits for the source's log starts: " + e.getMessage());
+        }
+        List<MirrorNote> notes = new ArrayList<>();
+        for (TopicImage topic : held) {
+            for (int i = 0; i < topic.partitions().size(); i++) {
+                MirrorNotes.Key<Long> key =
+                        MirrorNotes.sourceStart(new TopicIdPartition(topic.id(), i));
+                long noted = target.read(key).orElse(0L);
+                long start =
+                        isDeleted(topic, cluster)
+                                ? Long.MAX_VALUE
+                                : starts.getOrDefault(new TopicPartition(topic.name(), i), noted);
+                if (start != noted) {
+                    notes.add(key.note(target.mirror(), start));
+                }
+            }
+        }
+        target.put(notes);
     }
 
-    private List<TopicImage> staleCopies(Set<String> current) {
-        return target.link().selection().keepDeleted() && followsConfigs()
-                ? target.readOnlyTopics(List.of()).stream()
-                        .filter(topic -> !current.contains(topic.name()))
-                        .toList()
-                : List.of();
+    /** Those of copies that have been deleted or have had their cutover. */
+    private void forgetSourceStarts() {
+        Set<String> obsolete = target.noted(Kind.RETENTION);
+        obsolete.removeIf(key -> !key.endsWith(MirrorNotes.SOURCE_START_SUFFIX));
+        if (obsolete.isEmpty()) {
+            return;
+        }
+        for (TopicImage topic : target.readOnlyTopics(List.of())) {
+            for (int i = 0; i < topic.partitions().size(); i++) {
+                obsolete.remove(
+                        MirrorNotes.sourceStart(new TopicIdPartition(topic.id(), i)).text());
+            }
+        }
+        target.forget(Kind.RETENTION, obsolete);
     }
 
     /** Must precede the step that makes the topics writable, and with it starts their cleanup. */
     void holdForFailover(List<TopicImage> sealed) {
         if (followsConfigs()) {
-            put(Kind.FAILOVER_HOLD, sealed);
+            target.put(
+                    sealed.stream()
+                            .map(topic -> CleanupHold.note(Kind.FAILOVER_HOLD, topic))
+                            .toList());
         }
     }
 
@@ -86,6 +116,7 @@ record CleanupHolds(Target target) {
 
     /** Keeps a hold from returning if its topic gets the doubted configs again. */
     void forgetEnded() {
+        forgetSourceStarts();
         Set<String> ended = target.noted(Kind.FAILOVER_HOLD);
         if (ended.isEmpty()) {
             return;
@@ -159,10 +190,6 @@ record CleanupHolds(Target target) {
         return finished
                 ? "check them and run 'kq mirror resume " + target.mirror() + "'."
                 : "change them here.";
-    }
-
-    private void put(Kind kind, List<TopicImage> topics) {
-        target.put(topics.stream().map(topic -> CleanupHold.note(kind, topic)).toList());
     }
 
     private static String key(TopicImage topic) {

@@ -138,26 +138,24 @@ final class SyncLoop implements Worker.Loop {
             return List.of();
         }
         if (link.state() == MirrorLink.State.PAUSED) {
-            holds.holdCopiesExcept(Set.of());
             return List.of();
         }
         if (link.state() == MirrorLink.State.FAILED_OVER) {
             return watchFormerSource();
         }
-        Round round = begin();
+        Round round = Round.begin(target, source, Round.Mode.APPLY, List.of());
         boolean full = !link.isFinished() && roundCount++ % ROUNDS_PER_FULL_SYNC == 0;
         // The source would log each denied probe of a mirror that has no rights on the cluster.
         boolean probes = full || !problems.isEmpty() || !round.skips(Part.ACLS);
         if (probes && !status.isSourceCurrent(round)) {
             // Its ACLs and configs may undo newer ones. Its offsets only repeat work.
-            holds.holdCopiesExcept(Set.of());
             syncGroups(round);
             return round.report().differences();
         }
         if (!link.isFinished()) {
             if (full || !problems.isEmpty()) {
                 Set<String> current = status.sync().allRules(round, false);
-                holds.holdCopiesExcept(current, round);
+                holds.followSourceStarts(round);
                 if (full) {
                     configs.confirm(current);
                 }
@@ -189,15 +187,6 @@ final class SyncLoop implements Worker.Loop {
                                                                 .orElse("")
                                                         + " 'kq mirror resume' clears this."));
         return round.report().differences();
-    }
-
-    private Round begin() {
-        try {
-            return Round.begin(target, source, Round.Mode.APPLY, List.of());
-        } catch (SourceException e) {
-            holds.holdCopiesExcept(Set.of());
-            throw e;
-        }
     }
 
     /** For the report of a failover, which cannot ask the source. */

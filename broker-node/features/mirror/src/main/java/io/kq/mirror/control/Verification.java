@@ -75,17 +75,34 @@ record Verification(Job job, List<String> named, List<String> accepted) {
                                 comparable.addAll(
                                         compareEndsAndGroups(
                                                 round, paused ? Duration.ZERO : CATCH_UP_TIMEOUT)));
-        compareRecords(comparable, round.report());
-        List<TopicImage> topics = target.topics(named);
-        String summary =
-                round.report().differences().isEmpty()
-                        ? " equals its source in "
-                                + topics.size()
-                                + " topic(s) with "
-                                + comparable.size()
-                                + " partition(s)."
-                        : " differs from its source:";
-        return round.report().finished(job.subject() + summary, List.of());
+        List<MirrorPartition> trimmed = compareRecords(comparable, report);
+        trimmed.forEach(one -> reportDeletedHere(one, report));
+        String scope =
+                target.topics(named).size()
+                        + " topic(s) with "
+                        + comparable.size()
+                        + " partition(s)";
+        String summary;
+        if (!report.differences().isEmpty()) {
+            summary = " differs from its source:";
+        } else if (trimmed.isEmpty()) {
+            summary = " equals its source in " + scope + ".";
+        } else {
+            summary = " has deleted records that its source has. The rest match in " + scope + ".";
+        }
+        return report.finished(job.subject() + summary, List.of());
+    }
+
+    /** After its cutover, a topic's deletions are the applications' own. */
+    private static void reportDeletedHere(MirrorPartition one, Report report) {
+        String what =
+                one.partition() + ": " + one.detail() + " are deleted here, but not on the source.";
+        if (one.state() == MirrorPartition.State.PROMOTED
+                || one.state() == MirrorPartition.State.FAILED_OVER) {
+            report.warn(what);
+        } else {
+            report.differs(Deviation.RETENTION, one.partition().topic(), what);
+        }
     }
 
     /** Returns the partitions with the offset up to which both clusters have them. */
@@ -194,9 +211,13 @@ record Verification(Job job, List<String> named, List<String> accepted) {
                                 : copy.endOffset()));
     }
 
-    /** Each leader reads its own partitions, all at once. */
-    private void compareRecords(List<MirrorPartition> partitions, Report report) {
+    /**
+     * Each leader reads its own partitions, all at once. Returns those that have deleted records
+     * that the source has.
+     */
+    private List<MirrorPartition> compareRecords(List<MirrorPartition> partitions, Report report) {
         Target target = job.target();
+        List<MirrorPartition> trimmed = new ArrayList<>();
         MetadataImage image = target.image();
         Map<Integer, List<MirrorPartition>> running =
                 new TreeMap<>(
@@ -231,6 +252,7 @@ record Verification(Job job, List<String> named, List<String> accepted) {
                     MirrorTask task = target.await(poll.getValue());
                     task.differences().forEach(report::differs);
                     if (task.done()) {
+                        trimmed.addAll(task.partitions());
                         running.remove(poll.getKey());
                     } else {
                         left += size(requireNonNull(running.get(poll.getKey()))) - task.completed();
@@ -246,6 +268,7 @@ record Verification(Job job, List<String> named, List<String> accepted) {
             }
             job.task().report("Comparing the records", total - left, total);
         }
+        return trimmed;
     }
 
     private static long size(List<MirrorPartition> partitions) {

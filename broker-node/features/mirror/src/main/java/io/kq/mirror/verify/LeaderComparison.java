@@ -28,9 +28,9 @@ import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
 import io.kq.runtime.heap.HeapLimit;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,9 +66,13 @@ public final class LeaderComparison {
         this.task = task;
     }
 
-    /** Compares each partition up to its source's end, and reports its first difference. */
+    /**
+     * Compares each partition up to its source's end, and reports its first difference. The
+     * result's partitions are those that have deleted records of the source, named in the detail.
+     */
     public MirrorTask run(String mirror, List<MirrorPartition> partitions) {
         Report report = new Report();
+        List<MirrorPartition> trimmed = new ArrayList<>();
         long completed = 0;
         try (Source source =
                 new Source(
@@ -79,11 +83,10 @@ public final class LeaderComparison {
             MirrorLink link = host.image().mirrors().require(mirror);
             for (MirrorPartition one : partitions) {
                 try {
-                    compare(connection, link, one, completed)
-                            .ifPresent(
-                                    difference ->
-                                            report.differs(
-                                                    one.partition() + ": " + difference + "."));
+                    LogComparison logs = comparison(connection, link, one, completed);
+                    logs.firstDifference()
+                            .ifPresent(what -> report.differs(one.partition() + ": " + what + "."));
+                    logs.deletedHere().ifPresent(range -> trimmed.add(one.in(one.state(), range)));
                 } catch (SourceException | RejectedException e) {
                     report.differs(one.partition() + " was not compared: " + e.getMessage());
                 }
@@ -92,10 +95,10 @@ public final class LeaderComparison {
         } catch (SourceException e) {
             report.differs("Node " + host.nodeId() + " compared nothing: " + e.getMessage());
         }
-        return report.finished("", List.of());
+        return report.finished("", trimmed);
     }
 
-    private Optional<String> compare(
+    private LogComparison comparison(
             SourceConnection connection, MirrorLink link, MirrorPartition one, long completed) {
         TopicPartition partition = one.partition();
 
@@ -116,12 +119,10 @@ public final class LeaderComparison {
                         !topic.mirror().orElseThrow().followsLogStart(),
                         host.memory().count(HeapLimit.MIRROR_COMPARED_KEYS));
         return new LogComparison(
-                        offset -> readRetrying(connection, link, partition, offset),
-                        offset -> readCopy(leader.reads(), offset),
-                        rules,
-                        offset ->
-                                task.report("", completed + Math.min(offset, rules.endOffset()), 0))
-                .firstDifference();
+                offset -> readRetrying(connection, link, partition, offset),
+                offset -> readCopy(leader.reads(), offset),
+                rules,
+                offset -> task.report("", completed + Math.min(offset, rules.endOffset()), 0));
     }
 
     /** A comparison can take hours, in which leaders move and idle connections are closed. */

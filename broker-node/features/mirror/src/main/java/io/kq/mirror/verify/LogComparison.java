@@ -36,6 +36,8 @@ final class LogComparison {
     private int passCount = 1;
 
     private int pass;
+    private long firstDeletedHere = Long.MAX_VALUE;
+    private long lastDeletedHere = -1;
 
     /**
      * What is compared.
@@ -165,6 +167,9 @@ final class LogComparison {
                 offset < rules.endOffset()
                         && offset >= source.startOffset()
                         && (offset >= copy.startOffset() || !rules.ownStart());
+        if (!compared && onSource && offset < copy.startOffset()) {
+            noteDeletedHere(source);
+        }
         if (compared && offset < copy.startOffset()) {
             // The copy may have followed a deletion that the source's last response did not show.
             compared = offset >= sourceLog.read(offset).fetched().startOffset();
@@ -195,6 +200,29 @@ final class LogComparison {
             copy.skipRecord();
         }
         return Optional.empty();
+    }
+
+    private void noteDeletedHere(RecordStream source) {
+        long offset = source.offset();
+        if (offset >= source.startOffset()
+                && offset < rules.endOffset()
+                && !source.record().isControl()) {
+            firstDeletedHere = Math.min(firstDeletedHere, offset);
+            lastDeletedHere = Math.max(lastDeletedHere, offset);
+        }
+    }
+
+    /** After {@link #firstDifference}, the source's records that the copy has deleted by itself. */
+    Optional<String> deletedHere() {
+        if (lastDeletedHere < 0) {
+            return Optional.empty();
+        }
+        // The source may have deleted them too since they were read.
+        long first =
+                Math.max(firstDeletedHere, sourceLog.read(lastDeletedHere).fetched().startOffset());
+        return first > lastDeletedHere
+                ? Optional.empty()
+                : Optional.of("the offsets " + first + " to " + lastDeletedHere);
     }
 
     private void track(RecordStream side, Optional<Unmatched> alone) {

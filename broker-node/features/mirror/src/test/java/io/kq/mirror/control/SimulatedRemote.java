@@ -51,6 +51,7 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
     boolean clusterRights = true;
     boolean describesConfigs = true;
     final Set<TopicPartition> offline = new HashSet<>();
+    final Map<TopicPartition, Long> starts = new HashMap<>();
     final Set<String> hiddenTopics = new HashSet<>();
     UnaryOperator<RegistryTransport> registryProxy = UnaryOperator.identity();
     UnaryOperator<AccessSettings> shownSettings = UnaryOperator.identity();
@@ -171,7 +172,8 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
 
     @Override
     public Map<TopicPartition, Long> startOffsets(Map<TopicPartition, SourceCluster.Route> routes) {
-        return routes.keySet().stream().collect(Collectors.toMap(one -> one, one -> 0L));
+        return routes.keySet().stream()
+                .collect(Collectors.toMap(one -> one, one -> starts.getOrDefault(one, 0L)));
     }
 
     @Override

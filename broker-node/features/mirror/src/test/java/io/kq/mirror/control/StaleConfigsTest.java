@@ -3,7 +3,10 @@ package io.kq.mirror.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.partition.SourceHold;
 import io.kq.broker.partition.TopicSettings;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.Target;
 import io.kq.mirror.work.Cancellation;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No record is deleted under a config that the source may have changed. */
 class StaleConfigsTest {
     private static final long NEVER = Long.MAX_VALUE;
+    private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final MirrorCommand RESUME = new MirrorCommand.Resume(OptionalLong.empty());
 
     private final ManualClock clock = new ManualClock();
@@ -39,7 +44,7 @@ class StaleConfigsTest {
     private final SimulatedMirror mirror = new SimulatedMirror(east, west);
 
     private void create(boolean keepDeleted, Part... skipped) {
-        east.createTopic("events", Map.of("retention.ms", "5000"));
+        east.createTopic("events", Map.of("retention.ms", "5000", "retention.bytes", "-1"));
         east.createTopic("table", Map.of("cleanup.policy", "compact"));
         MirrorSelection selection =
                 new MirrorSelection(
@@ -193,11 +198,9 @@ class StaleConfigsTest {
         create(true);
 
         east.deleteTopic(east.topic("events"));
-        for (int i = 0; i < 7; i++) {
-            mirror.sync();
-        }
+        syncFully();
 
-        assertThat(local.deletesAfterMillis("events")).isEqualTo(5000);
+        assertThat(expiredEnd()).isEqualTo(100);
     }
 
     @Test
@@ -255,6 +258,7 @@ class StaleConfigsTest {
         east.asSource.failAfter(0);
         mirror.sync();
         assertThat(local.deletesAfterMillis("events")).isEqualTo(1000);
+        assertThat(expiredEnd()).isEqualTo(100);
 
         mirror.failOver();
         assertThat(local.deletesAfterMillis("events")).isEqualTo(1000);
@@ -272,34 +276,30 @@ class StaleConfigsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"outage", "denial", "pause"})
-    void aCopysOwnRetentionWaitsWhileTheSourcesConfigsAreNotRead(String cause) {
+    @ValueSource(strings = {"none", "outage", "denial", "pause"})
+    void aCopysOwnRetentionExpiresNothingThatTheSourceStillHas(String fault) {
         west.upgrade();
         create(true);
-        assertThat(local.deletesAfterMillis("events")).isEqualTo(5000);
-        switch (cause) {
+        assertThat(expiredEnd()).isZero();
+        east.asSource.starts.put(EVENTS, 40L);
+        syncFully();
+        assertThat(expiredEnd()).isEqualTo(40);
+
+        switch (fault) {
             case "outage" -> east.asSource.failAfter(0);
             case "denial" -> east.asSource.describesConfigs = false;
-            default -> mirror.run(new MirrorCommand.Pause());
+            case "pause" -> mirror.run(new MirrorCommand.Pause());
+            default -> {}
         }
         source.write("retention.ms events", "9000");
         for (int i = 0; i < 7; i++) {
+            assertThat(expiredEnd()).isEqualTo(40);
             mirror.sync();
         }
-        assertThat(local.deletesAfterMillis("events")).isEqualTo(NEVER);
-        assertThat(mirror.status().findings()).isNotEmpty();
-
-        east.asSource.heal();
-        east.asSource.describesConfigs = true;
-        if (cause.equals("pause")) {
-            mirror.run(RESUME);
-        }
-        mirror.sync();
-        assertThat(local.deletesAfterMillis("events")).isEqualTo(9000);
     }
 
     @Test
-    void aRetentionThatIsSetDuringAnOutageApplies() {
+    void aShorterRetentionThatIsSetHereAppliesAlsoDuringAnOutage() {
         west.upgrade();
         create(true);
         east.asSource.failAfter(0);
@@ -309,5 +309,50 @@ class StaleConfigsTest {
         mirror.sync();
 
         assertThat(local.deletesAfterMillis("events")).isEqualTo(1000);
+        assertThat(expiredEnd()).isEqualTo(100);
+    }
+
+    @Test
+    void aSizeLimitThatIsSetHereDoesNotReleaseTheCopiedTimeLimit() {
+        west.upgrade();
+        create(true);
+
+        local.write("retention.bytes events", "1000");
+
+        assertThat(expiredEnd()).isEqualTo(10);
+    }
+
+    @Test
+    void aCutoverForgetsTheSourcesLogStarts() {
+        west.upgrade();
+        create(true);
+        east.asSource.starts.put(EVENTS, 40L);
+        syncFully();
+
+        mirror.promote(false);
+        mirror.sync();
+
+        assertThat(expiredEnd()).isEqualTo(100);
+        assertThat(west.image().mirrors().notes().values())
+                .noneMatch(note -> note.value().equals("40"));
+    }
+
+    private void syncFully() {
+        for (int i = 0; i < 7; i++) {
+            mirror.sync();
+        }
+    }
+
+    /** Of a log of which any time limit expires 100 records, and any size limit 10. */
+    private long expiredEnd() {
+        ToLongFunction<RetentionPolicy> log =
+                policy ->
+                        policy.retentionMillis() >= 0 ? 100 : policy.retentionBytes() >= 0 ? 10 : 0;
+        TopicImage topic = west.topic("events");
+        RetentionPolicy policy = TopicSettings.BUILT_IN.enforcedRetention(topic, west.image());
+        return Math.min(
+                log.applyAsLong(policy),
+                SourceHold.of(new TopicIdPartition(topic.id(), 0), policy, west.image())
+                        .deletableEnd(log::applyAsLong));
     }
 }

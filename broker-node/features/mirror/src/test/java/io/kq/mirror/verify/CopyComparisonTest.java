@@ -100,4 +100,25 @@ class CopyComparisonTest {
         assertThat(compare(log(all), lost.removeBatchAt(1), true)).isEmpty();
         assertThat(compare(log("a=1 a a=2"), log("a=1 a a=2").removeBatchAt(1), true)).isEmpty();
     }
+
+    @Test
+    void recordsThatOnlyTheCopyHasDeletedAreNamed() {
+        String all = "a=1 b=1 c=1 d=1";
+        assertThat(deletedHere(log(all).deleteBefore(1), log(all).deleteBefore(3)))
+                .contains("the offsets 1 to 2");
+        assertThat(deletedHere(log(all), log(all).deleteBefore(4))).contains("the offsets 0 to 3");
+        assertThat(deletedHere(log(all).deleteBefore(3), log(all).deleteBefore(3))).isEmpty();
+        assertThat(deletedHere(log(all).deleteBefore(3), log(all))).isEmpty();
+    }
+
+    private static Optional<String> deletedHere(SimulatedSource source, SimulatedSource copy) {
+        LogComparison logs =
+                new LogComparison(
+                        reader(source),
+                        reader(copy),
+                        new LogComparison.Rules(copy.end(), false, true, 1),
+                        offset -> {});
+        assertThat(logs.firstDifference()).isEmpty();
+        return logs.deletedHere();
+    }
 }
