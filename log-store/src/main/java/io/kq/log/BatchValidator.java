@@ -11,6 +11,7 @@ import io.kq.protocol.record.BatchViolation;
 import io.kq.protocol.record.Compression;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchHeader;
+import io.kq.protocol.record.RecordScanner;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -75,6 +76,37 @@ public final class BatchValidator {
     /** Validates the batch if that is quick enough for an event loop; otherwise returns empty. */
     public Optional<BatchBytes> validateIfSmall(BatchBytes batch, long nowMillis) {
         return isSlow(batch) ? Optional.empty() : validateWithin(batch, SMALL_BYTES, nowMillis);
+    }
+
+    /**
+     * Whether a record of the batch has a delivery time. An unvalidated batch is read for that, on
+     * an event loop, so the result is false if it is malformed or too large.
+     */
+    public static boolean findsDeliveryTime(BatchBytes batch) {
+        if (batch.isValidated()) {
+            return batch.hasDeliveryTime();
+        }
+        try {
+            CompressionCodec codec = CompressionCodec.ofId(batch.header().codecId());
+            boolean plain = codec == CompressionCodec.NONE;
+            if (batch.sizeBytes() > (plain ? MessageLimits.MESSAGE_BYTES_MAX : SMALL_BYTES)) {
+                return false;
+            }
+            RecordScanner scanner =
+                    new RecordScanner(
+                            batch.header(),
+                            plain
+                                    ? batch.records()
+                                    : codec.decompress(batch.records(), SMALL_BYTES));
+            while (scanner.advance()) {
+                if (scanner.sawDeliveryTime()) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (RejectedException unreadable) {
+            return false;
+        }
     }
 
     /** Whether the batch must be recompressed at a level that is too slow for an event loop. */
@@ -154,13 +186,13 @@ public final class BatchValidator {
                                 ? config.compression().orElseThrow()
                                 : Compression.of(CompressionCodec.ofId(sent.codecId())));
         AppendChecks.checkEnvelope(rewritten, config);
-        return rewritten.validated();
+        return rewritten.validated(summary.scheduled());
     }
 
     private static BatchBytes withCanonicalHeader(BatchBytes batch, RecordChecks.Summary summary) {
         RecordBatchHeader header = BatchRewrite.canonical(batch.header(), summary.maxTimestamp());
         return (header.equals(batch.header()) ? batch : BatchRewrite.withHeader(batch, header))
-                .validated();
+                .validated(summary.scheduled());
     }
 
     private static ByteBuffer renumbered(RecordBatchHeader header, ByteBuffer records) {

@@ -25,8 +25,9 @@ final class RecordChecks {
      *
      * @param maxTimestamp the largest create time, at least -1
      * @param inSequence whether the offset deltas count from 0
+     * @param scheduled whether one of them has a delivery time
      */
-    record Summary(long maxTimestamp, boolean inSequence) {}
+    record Summary(long maxTimestamp, boolean inSequence, boolean scheduled) {}
 
     private RecordChecks() {}
 
@@ -54,7 +55,8 @@ final class RecordChecks {
         int bytesMax = limitsSize(header, config) ? config.recordBytesMax() : Integer.MAX_VALUE;
         RejectedException first = null;
         List<String> invalid = new ArrayList<>();
-        for (RecordScanner scanner = new RecordScanner(header, records); scanner.advance(); ) {
+        RecordScanner scanner = new RecordScanner(header, records);
+        while (scanner.advance()) {
             long timestamp = scanner.timestampMillis();
             maxTimestamp = Math.max(maxTimestamp, timestamp);
             inSequence &= scanner.isInSequence();
@@ -81,7 +83,7 @@ final class RecordChecks {
         if (first != null) {
             throw first.with(BatchViolation.RECORD_INDEXES, String.join(",", invalid));
         }
-        return new Summary(maxTimestamp, inSequence);
+        return new Summary(maxTimestamp, inSequence, scanner.sawDeliveryTime());
     }
 
     private static RejectedException oversized(int index, int bytes, int bytesMax) {

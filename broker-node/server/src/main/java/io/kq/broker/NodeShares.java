@@ -62,6 +62,7 @@ final class NodeShares {
                 .useSources(
                         groupId ->
                                 groups.share().membership().topics(asNode(node.clock()), groupId));
+        admin.configs().useHoldRecorder(requests::recordHolds);
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
         node.work().register(WorkKind.SHARE_STATE, requests::oldestStateCall);
         return requests;

@@ -38,6 +38,9 @@ final class ConfigLevels {
                     TopicConfig.REMOTE_COPY_LAG_MS,
                     TopicConfig.REMOTE_COPY_LAG_BYTES);
 
+    private static final Set<TopicConfig> ADDED_AT_LEVEL_10 =
+            Set.of(TopicConfig.SHARE_RETENTION_HOLD_MS, TopicConfig.SHARE_RETENTION_HOLDERS);
+
     /** By the name of the broker setting. */
     private static final Map<String, TopicConfig> SIZES_WIDENED_AT_LEVEL_7 =
             Map.of(
@@ -64,6 +67,9 @@ final class ConfigLevels {
         }
         if (ADDED_AT_LEVEL_9.contains(config)) {
             FeatureLevel.require(FeatureLevel.METADATA_0_5, image.cluster().metadataVersion(), key);
+        }
+        if (ADDED_AT_LEVEL_10.contains(config)) {
+            FeatureLevel.require(FeatureLevel.METADATA_0_6, image.cluster().metadataVersion(), key);
         }
         if (SchemaRules.CONFIGS.contains(config)) {
             FeatureLevel.require(

@@ -205,6 +205,20 @@ public enum TopicConfig {
             Effect.APPLIED,
             "Whether share groups may use this topic for their dead letters. Brokers write those"
                     + " without checking ACLs."),
+    SHARE_RETENTION_HOLD_MS(
+            "share.retention.hold.ms",
+            ValueRule.duration(-2, Long.MAX_VALUE),
+            "-2",
+            Effect.APPLIED,
+            "Specific to kq. The topic's own `group.share.retention.hold.ms`. -1: retention and"
+                    + " compaction wait for no job. -2: as the node setting."),
+    SHARE_RETENTION_HOLDERS(
+            "share.retention.holders",
+            ValueRule.jobHolders(),
+            "",
+            Effect.APPLIED,
+            "Specific to kq, and maintained by the brokers. Records that the topic has delayed"
+                    + " jobs, and which share groups read them."),
     UNCLEAN_LEADER_ELECTION_ENABLE(
             "unclean.leader.election.enable",
             ValueRule.bool(),

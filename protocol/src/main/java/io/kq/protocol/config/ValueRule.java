@@ -31,7 +31,8 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
         BOOLEAN("boolean"),
         CHOICE("choice"),
         SET("list"),
-        LIST("list");
+        LIST("list"),
+        JOB_HOLDERS("list");
 
         private final String word;
 
@@ -80,6 +81,10 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
         return new ValueRule(Type.LIST, 0, 0, List.of());
     }
 
+    static ValueRule jobHolders() {
+        return new ValueRule(Type.JOB_HOLDERS, 0, 0, List.of());
+    }
+
     /**
      * The value in Kafka's plain form: sizes in bytes, durations in milliseconds, no units.
      *
@@ -96,6 +101,7 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
             case CHOICE -> oneOf(text);
             case SET -> someOf(text);
             case LIST -> text;
+            case JOB_HOLDERS -> JobHolders.parse(text).map(JobHolders::format).orElse(text);
         };
     }
 
@@ -158,6 +164,7 @@ record ValueRule(Type type, long min, long max, List<String> choices) {
             case BOOLEAN, CHOICE -> String.join(", ", choices);
             case SET -> String.join(", ", choices) + ", or a comma-separated list of them";
             case LIST -> "a comma-separated list";
+            case JOB_HOLDERS -> JobHolders.RELEASED + ", or what a broker has recorded";
         };
     }
 }

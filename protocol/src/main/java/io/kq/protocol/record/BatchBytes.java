@@ -15,13 +15,19 @@ public final class BatchBytes {
     private final int sizeBytes;
     private final RecordBatchHeader header;
     private final boolean validated;
+    private final boolean deliveryTime;
 
     private BatchBytes(
-            ByteBuffer[] parts, int sizeBytes, RecordBatchHeader header, boolean validated) {
+            ByteBuffer[] parts,
+            int sizeBytes,
+            RecordBatchHeader header,
+            boolean validated,
+            boolean deliveryTime) {
         this.parts = parts;
         this.sizeBytes = sizeBytes;
         this.header = header;
         this.validated = validated;
+        this.deliveryTime = deliveryTime;
     }
 
     /**
@@ -57,7 +63,7 @@ public final class BatchBytes {
             throw new IllegalArgumentException(
                     "a record batch must be at least 61 bytes, not " + size);
         }
-        return new BatchBytes(parts, size, readHeader(parts), false);
+        return new BatchBytes(parts, size, readHeader(parts), false, false);
     }
 
     /**
@@ -147,7 +153,17 @@ public final class BatchBytes {
 
     /** The same bytes, marked as having passed the leader's checks of the CRC and each record. */
     public BatchBytes validated() {
-        return new BatchBytes(parts, sizeBytes, header, true);
+        return validated(deliveryTime);
+    }
+
+    /** The same with what the checks have found for {@link #hasDeliveryTime}. */
+    public BatchBytes validated(boolean hasDeliveryTime) {
+        return new BatchBytes(parts, sizeBytes, header, true, hasDeliveryTime);
+    }
+
+    /** Whether validation has found a record with a delivery time. */
+    public boolean hasDeliveryTime() {
+        return deliveryTime;
     }
 
     /** Whether this is the result of {@link #validated}. */

@@ -1,5 +1,8 @@
 package io.kq.protocol.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
 
@@ -15,6 +18,9 @@ public final class RecordScanner {
 
     private static final int NULL_LENGTH = -1;
 
+    private static final ByteBuffer DELIVERY_TIME =
+            ByteBuffer.wrap(DeliveryTime.HEADER.getBytes(UTF_8));
+
     private final RecordBatchHeader header;
     private final ByteBuffer records;
 
@@ -27,6 +33,7 @@ public final class RecordScanner {
     private long timestampDelta;
     private int offsetDelta;
     private boolean hasKey;
+    private boolean sawDeliveryTime;
 
     /** Starts before the first of the remaining bytes of {@code records}, whose position stays. */
     public RecordScanner(RecordBatchHeader header, ByteBuffer records) {
@@ -64,7 +71,11 @@ public final class RecordScanner {
         hasKey = skipField(end, NULL_LENGTH) != NULL_LENGTH;
         skipField(end, NULL_LENGTH);
         for (int headers = readLength(end, 0); headers > 0; headers--) {
-            skipField(end, 0);
+            int nameLength = skipField(end, 0);
+            sawDeliveryTime |=
+                    nameLength == DELIVERY_TIME.capacity()
+                            && records.slice(position - nameLength, nameLength)
+                                    .equals(DELIVERY_TIME);
             skipField(end, NULL_LENGTH);
         }
         if (position != end) {
@@ -124,6 +135,11 @@ public final class RecordScanner {
     /** Whether the current record has a key, which may be empty. */
     public boolean hasKey() {
         return hasKey;
+    }
+
+    /** Whether the current record or an earlier one has the header of a {@link DeliveryTime}. */
+    public boolean sawDeliveryTime() {
+        return sawDeliveryTime;
     }
 
     /** Whether the current record's offset delta is its position in the batch. */

@@ -109,8 +109,9 @@ public final class ShareGroupKeys {
                     "How much longer than `retention.ms` a topic keeps the unfinished jobs of share"
                         + " groups that set `share.delivery.delay.ms`, and all records after them."
                         + " Compaction waits as long. After that, and at `retention.bytes`, the"
-                        + " jobs become dead letters. With -1 they are removed like other"
-                        + " records.");
+                        + " jobs become dead letters. Where that is not possible, a cluster that"
+                        + " was bootstrapped with 0.6.0 or later keeps them, and rejects writes at"
+                        + " `retention.bytes`. With -1 they are removed like other records.");
 
     public static final ConfigKey<Integer> MAX_BACKOFF =
             ConfigKey.of(

@@ -153,12 +153,9 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
             case RETENTION_HELD ->
                     finding(
                             "holds back the retention or compaction of",
-                            "The log grows until that job is finished, for at most "
-                                    + QueueHolds.SETTING
-                                    + ".",
+                            "The log grows until that job is finished.",
                             "check that the disks have room, and that the group has workers",
-                            "if the group is no longer used, delete its config"
-                                    + " share.delivery.delay.ms");
+                            "if the group is no longer used, delete it or its offsets");
             case LOCKS_INHERITED ->
                     finding(
                             "has locks from before a leader change in",
@@ -180,7 +177,11 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
         return Finding.of(
                 kind,
                 1,
-                "Share group '" + groupId + "' " + predicate + " " + partitions + reason,
+                (groupId.isEmpty() ? "A scheduled job " : "Share group '" + groupId + "' ")
+                        + predicate
+                        + " "
+                        + partitions
+                        + reason,
                 impact,
                 nextSteps);
     }

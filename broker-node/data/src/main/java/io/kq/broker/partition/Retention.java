@@ -35,7 +35,7 @@ record Retention(
                 here,
                 leader,
                 topic -> {
-                    long holdMillis = leader.reads().holds().holdMillis();
+                    long holdMillis = leader.reads().holds().holdMillis(topic.id());
                     if (topic.isTiered()) {
                         trimming.retainUploaded(
                                 settings.get().localRetention(topic), clock.epochMillis());
@@ -56,7 +56,9 @@ record Retention(
         LogHolds.Expiry expiry =
                 new LogHolds.Expiry(
                         trimming.expiredEnd(policy, nowMillis),
-                        trimming.expiredEnd(policy.extendedBy(holdMillis), nowMillis));
+                        trimming.expiredEnd(policy.extendedBy(holdMillis), nowMillis),
+                        trimming.expiredEnd(
+                                new RetentionPolicy(-1, policy.retentionBytes()), nowMillis));
         CompletableFuture<Long> deletable = leader.reads().holds().deletableEnd(leader, expiry);
         if (deletable.isDone()) {
             retain(leader, topic, deletable.join());

@@ -1,15 +1,15 @@
 package io.kq.broker.share;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.compaction.CompactedPartition;
+import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.TopicSettings;
-import io.kq.broker.share.DelayingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
-import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
@@ -23,11 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
- * Stops compaction at the unfinished jobs of groups with delays. Each replica compacts by itself,
- * so followers ask the leader. The cleaner does not wait: each of its rounds acts on what the one
+ * Stops compaction at the unfinished jobs of groups with holds. Each replica compacts by itself, so
+ * followers ask the leader. The cleaner does not wait: each of its rounds acts on what the one
  * before has asked. Any thread.
  */
 final class CompactionHolds {
@@ -35,89 +34,96 @@ final class CompactionHolds {
     /**
      * What is known of one replica.
      *
-     * @param end no group needs the records before it
-     * @param unread whether no group with delays reads the partition
-     * @param idleGroups those that need every record, because they have never fetched
+     * @param committedEnd when the groups were asked; a later record may be a new group's job
      */
-    private record Clearance(long end, boolean unread, List<String> idleGroups) {
-        static final Clearance NONE = new Clearance(0, false);
-
-        Clearance(long end, boolean unread) {
-            this(end, unread, List.of());
-        }
-
-        Clearance and(Clearance other) {
-            return new Clearance(
-                    Math.min(end, other.end),
-                    unread && other.unread,
-                    Stream.concat(idleGroups.stream(), other.idleGroups.stream()).toList());
-        }
+    private record Known(long committedEnd, List<Hold> holds) {
+        static final Known NOTHING = new Known(0, List.of());
     }
 
-    private record Lookup(Clearance before, CompletableFuture<Clearance> result) {}
+    private record Lookup(Known before, CompletableFuture<Known> result) {}
 
-    private final DelayingGroups groups;
+    private final HoldingGroups groups;
     private final QueueHolds.Directory directory;
     private final Clock clock;
     private final Map<TopicIdPartition, Lookup> lookups = new ConcurrentHashMap<>();
 
-    CompactionHolds(DelayingGroups groups, QueueHolds.Directory directory, Clock clock) {
+    CompactionHolds(HoldingGroups groups, QueueHolds.Directory directory, Clock clock) {
         this.groups = groups;
         this.directory = directory;
         this.clock = clock;
     }
 
-    /** The offset before which records may be removed. May block on the disk. */
-    long compactableEnd(CompactedPartition partition, long holdMillis) {
-        TopicIdPartition id = partition.log().partition();
+    /**
+     * May block on the disk.
+     *
+     * @param awaitsGroups as {@link HoldPolicy#awaitsGroups}
+     */
+    List<Hold> of(PartitionLog log, long committedEnd, HoldPolicy policy, boolean awaitsGroups) {
+        TopicIdPartition id = log.partition();
         Lookup lookup = lookups.get(id);
         if (lookup == null || lookup.result().isDone()) {
-            Clearance before = lookup == null ? Clearance.NONE : lookup.result().join();
-            lookup = new Lookup(before, ask(id, partition.committedEnd(), before));
+            Known before = lookup == null ? Known.NOTHING : lookup.result().join();
+            lookup =
+                    new Lookup(
+                            before,
+                            ask(id, committedEnd).exceptionally(bug -> failed(bug, before)));
             lookups.put(id, lookup);
         }
-        Clearance known = lookup.result().getNow(lookup.before());
-        return known.unread()
-                ? known.end()
-                : Math.max(known.end(), olderEnd(partition.log(), holdMillis));
+        Known known = lookup.result().getNow(lookup.before());
+        if (known.holds().isEmpty()) {
+            return List.of(
+                    new Hold(
+                            Hold.Kind.UNCLAIMED_JOBS, "", awaitsGroups ? 0 : known.committedEnd()));
+        }
+        long overdueEnd = policy.strict() ? 0 : olderEnd(log, policy.millis());
+        return known.holds().stream()
+                .map(hold -> overdueEnd > 0 ? hold.notBefore(overdueEnd) : hold)
+                .toList();
     }
 
-    private CompletableFuture<Clearance> ask(
-            TopicIdPartition id, long committedEnd, Clearance before) {
+    private static Known failed(Throwable failure, Known before) {
+        Bugs.reportIfBug("Failed to find the queues of a partition", failure);
+        return before;
+    }
+
+    private CompletableFuture<Known> ask(TopicIdPartition id, long committedEnd) {
         return groups.find()
-                .thenCompose(all -> clearance(all, id, committedEnd))
-                .exceptionally(
-                        failure -> {
-                            Bugs.reportIfBug("Failed to find the queues of a partition", failure);
-                            // A coordinator's outage must not stop the compaction of other topics.
-                            return before.unread() ? new Clearance(committedEnd, true) : before;
+                .thenCompose(
+                        lookup -> {
+                            List<CompletableFuture<Hold>> holds = new ArrayList<>();
+                            for (Group group : lookup.holdersOf(id.topicId())) {
+                                if (!group.isCurrent() || group.starts().containsKey(id)) {
+                                    holds.add(
+                                            firstNeeded(group, id, committedEnd)
+                                                    .thenApply(
+                                                            offset ->
+                                                                    new Hold(
+                                                                            Hold.Kind.SHARE_GROUP,
+                                                                            group.id(),
+                                                                            offset)));
+                                }
+                            }
+                            return CompletableFuture.allOf(holds.toArray(CompletableFuture[]::new))
+                                    .thenApply(
+                                            done ->
+                                                    new Known(
+                                                            committedEnd,
+                                                            holds.stream()
+                                                                    .map(CompletableFuture::join)
+                                                                    .toList()));
                         });
     }
 
-    private CompletableFuture<Clearance> clearance(
-            List<Group> all, TopicIdPartition id, long committedEnd) {
-        CompletableFuture<Clearance> found = completedFuture(new Clearance(committedEnd, true));
-        for (Group group : all) {
-            ShareStart start = group.starts().get(id);
-            if (start != null) {
-                CompletableFuture<Clearance> held =
-                        directory
-                                .startOffset(new ShareKey(group.id(), id), start)
-                                .thenApply(offset -> clearanceBy(group, offset, committedEnd))
-                                .exceptionally(unknown -> Clearance.NONE);
-                found = found.thenCombine(held, Clearance::and);
-            }
+    private CompletableFuture<Long> firstNeeded(
+            Group group, TopicIdPartition id, long committedEnd) {
+        if (!group.isCurrent()) {
+            return completedFuture(Hold.UNKNOWN);
         }
-        return found;
-    }
-
-    private static Clearance clearanceBy(Group group, long startOffset, long committedEnd) {
-        if (startOffset >= 0) {
-            return new Clearance(startOffset, false);
-        }
-        return group.readsEarlierRecords() && committedEnd > 0
-                ? new Clearance(0, false, List.of(group.id()))
-                : new Clearance(committedEnd, false);
+        long beforeFirstFetch = groups.rules(group.id()).readsEarlierRecords() ? 0 : committedEnd;
+        return directory
+                .startOffset(new ShareKey(group.id(), id), requireNonNull(group.starts().get(id)))
+                .thenApply(offset -> offset >= 0 ? offset : beforeFirstFetch)
+                .exceptionally(unavailable -> Hold.UNKNOWN);
     }
 
     /**
@@ -128,15 +134,17 @@ final class CompactionHolds {
         lookups.forEach(
                 (id, lookup) -> {
                     TopicImage topic = image.topic(id.topicId()).orElse(null);
+                    Known known = lookup.result().getNow(lookup.before());
                     if (topic != null
+                            && known.committedEnd() > 0
                             && settings.includes(TopicConfig.CLEANUP_POLICY, topic, "compact")
                             && image.partition(id)
                                     .filter(at -> at.leader() == nodeId)
                                     .isPresent()) {
                         TopicPartition name = new TopicPartition(topic.name(), id.partition());
-                        for (String group : lookup.result().getNow(lookup.before()).idleGroups()) {
-                            holds.add(UnloadedHold.neverFetched(group, name));
-                        }
+                        known.holds().stream()
+                                .filter(hold -> hold.offset() <= 0)
+                                .forEach(hold -> holds.add(UnloadedHold.ofCompaction(hold, name)));
                     }
                 });
         return holds;
@@ -153,6 +161,10 @@ final class CompactionHolds {
         } catch (RejectedException unreadable) {
             return 0;
         }
+    }
+
+    void forget(TopicIdPartition id) {
+        lookups.remove(id);
     }
 
     void forgetDeleted(MetadataImage image) {

@@ -1,7 +1,6 @@
 package io.kq.broker.share;
 
 import io.kq.broker.partition.Isolation;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.core.share.Backoff;
 import io.kq.broker.partition.core.share.Deferral;
@@ -110,6 +109,24 @@ public final class GroupRules {
         return config().deliveryDelayMillis() != Deferral.NO_DELAYS;
     }
 
+    /** Whether it will deliver the records that a partition had before its first fetch. */
+    boolean readsEarlierRecords() {
+        return config().offsetReset().kind() != OffsetReset.Kind.LATEST;
+    }
+
+    /** As {@link #lifetime}, but with the hold that outlasts the group's delay config. */
+    JobLifetime lifetimeAsHolder(String groupId, UUID topicId) {
+        MetadataImage image = metadata.get();
+        TopicImage topic = image.topic(topicId).orElse(null);
+        if (topic != null) {
+            HoldPolicy policy = HoldPolicy.of(topic, image, holdMillis.getAsLong());
+            if (policy.groups().contains(groupId)) {
+                return JobLifetime.of(topic, topics.get(), policy);
+            }
+        }
+        return lifetime(topicId);
+    }
+
     JobLifetime lifetime(UUID topicId) {
         return placement(topicId).lifetime();
     }
@@ -119,7 +136,7 @@ public final class GroupRules {
     }
 
     private Placement placement(UUID topicId) {
-        long hold = delays() ? holdMillis.getAsLong() : LogHolds.OFF;
+        long hold = holdMillis.getAsLong();
         TopicSettings defaults = topics.get();
         MetadataImage image = metadata.get();
         Placement known = placement;
@@ -130,7 +147,14 @@ public final class GroupRules {
                 || !known.topicId().equals(topicId)) {
             Optional<TopicImage> topic = image.topic(topicId);
             JobLifetime lifetime =
-                    topic.map(one -> JobLifetime.of(one, defaults, hold))
+                    topic.map(
+                                    one ->
+                                            JobLifetime.of(
+                                                    one,
+                                                    defaults,
+                                                    delays()
+                                                            ? HoldPolicy.of(one, image, hold)
+                                                            : HoldPolicy.OFF))
                             .orElse(JobLifetime.UNLIMITED);
             boolean spread = image.replicaHosts().size() > 1;
             known =

@@ -12,22 +12,25 @@ import io.kq.protocol.config.TopicConfig;
  *
  * @param retention including the hold
  * @param compactionMillis until a later record with its key may replace it, including the hold
- * @param holdMillis as {@link LogHolds#holdMillis}
+ * @param holdMillis as {@link HoldPolicy#millis}
+ * @param strict whether a job outlives these times unless a dead letter has saved it
  */
-record JobLifetime(RetentionPolicy retention, long compactionMillis, long holdMillis) {
+record JobLifetime(
+        RetentionPolicy retention, long compactionMillis, long holdMillis, boolean strict) {
 
     static final JobLifetime UNLIMITED =
-            new JobLifetime(RetentionPolicy.keepAll(), -1, LogHolds.OFF);
+            new JobLifetime(RetentionPolicy.keepAll(), -1, LogHolds.OFF, false);
 
-    static JobLifetime of(TopicImage topic, TopicSettings settings, long holdMillis) {
-        long hold = topic.internal() ? LogHolds.OFF : holdMillis;
+    static JobLifetime of(TopicImage topic, TopicSettings settings, HoldPolicy policy) {
+        long hold = policy.millis();
         long added = Math.max(0, hold);
         long lagMillis = settings.number(TopicConfig.MIN_COMPACTION_LAG_MS, topic);
         boolean compacted = settings.includes(TopicConfig.CLEANUP_POLICY, topic, "compact");
         return new JobLifetime(
                 settings.retention(topic).extendedBy(added),
                 compacted ? Math.max(lagMillis, added) : -1,
-                hold);
+                hold,
+                policy.strict());
     }
 
     long millis() {
@@ -42,16 +45,16 @@ record JobLifetime(RetentionPolicy retention, long compactionMillis, long holdMi
         return holdMillis > 0 ? millis() : retention.retentionMillis();
     }
 
+    /** Whether {@code retention.bytes} can delete an unfinished job. */
     boolean isSizeLimited() {
-        return retention.retentionBytes() >= 0;
+        return !strict && retention.retentionBytes() >= 0;
     }
 
     /**
      * Whether the group copies its unfinished jobs into dead letters before retention deletes them.
      */
     boolean savesJobsOf(ShareGroupConfig group) {
-        return holdMillis != LogHolds.OFF
-                && group.deadLetters().filter(ShareGroupConfig.DeadLetters::copyRecord).isPresent();
+        return holdMillis != LogHolds.OFF && group.copiesDeadLetters();
     }
 
     /** The settings that {@link #millis} follows from. */

@@ -3,7 +3,6 @@ package io.kq.broker.share;
 import io.kq.broker.fetch.BatchScan;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionWatcher;
 import io.kq.broker.partition.ReadReplica;
@@ -103,14 +102,15 @@ public final class LedShare implements PartitionWatcher {
         return leader.leaderEpoch();
     }
 
-    /** Completes with the first offset that retention must keep for this group. */
-    CompletableFuture<Long> hold(LogHolds.Expiry expiry) {
-        expiredEnd = expiry.end();
+    /**
+     * Completes with the first offset that retention must keep for this group.
+     *
+     * @param deadLetterEnd the unfinished jobs before it become dead letters
+     */
+    CompletableFuture<Long> hold(long expiredEnd, long deadLetterEnd) {
+        this.expiredEnd = expiredEnd;
         partition.trim(leader.reads().logStartOffset());
-        long given = group.config().deadLetters().isPresent() ? 0 : expiry.forcedEnd();
-        return partition
-                .expireBefore(expiry.forcedEnd())
-                .thenApply(start -> Math.max(start, given));
+        return partition.expireBefore(deadLetterEnd);
     }
 
     /** Nothing is expired any more, perhaps because the retention was raised. */
@@ -305,7 +305,7 @@ public final class LedShare implements PartitionWatcher {
 
     private List<ShareNotice> notices(ShareBacklog backlog) {
         Map<ShareNotice.Kind, String> found = new EnumMap<>(ShareNotice.Kind.class);
-        JobLifetime lifetime = group.lifetime(leader.topicId());
+        JobLifetime lifetime = group.lifetimeAsHolder(key.groupId(), leader.topicId());
         schedule.risk(partition.outerScheduled(), lifetime, group.config())
                 .ifPresent(risk -> found.put(ShareNotice.Kind.JOBS_AT_RISK, risk));
         partition

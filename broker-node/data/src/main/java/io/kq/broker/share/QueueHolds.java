@@ -1,38 +1,42 @@
 package io.kq.broker.share;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.compaction.CompactedPartition;
+import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.TopicSettings;
-import io.kq.broker.share.DelayingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
+import io.kq.log.BatchValidator;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the unfinished jobs of share groups with delays beyond their topic's retention. Nothing is
- * stored: a leader asks the groups before each deletion, so a new leader needs no handover, and
- * followers only follow. Any thread.
+ * Keeps the unfinished jobs of share groups with delays beyond their topic's retention. The topic
+ * records who holds it ({@link HoldRecorder}). How far is not stored: a leader asks those groups
+ * before each deletion, so a new leader needs no handover, and followers only follow. Any thread.
  */
 public final class QueueHolds implements LogHolds {
 
@@ -42,7 +46,8 @@ public final class QueueHolds implements LogHolds {
     /** Its default in a new cluster. */
     public static final long DEFAULT_MILLIS = Duration.ofDays(90).toMillis();
 
-    private static final Logger LOG = LoggerFactory.getLogger(QueueHolds.class);
+    /** How often a partition that rejects writes checks whether its jobs are finished. */
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
     /** What other nodes know of share groups. Never blocks, and each call ends within a timeout. */
     public interface Directory {
@@ -51,19 +56,27 @@ public final class QueueHolds implements LogHolds {
 
         /** {@link ShareBacklog#startOffset}, from the partition's leader. */
         CompletableFuture<Long> startOffset(ShareKey key, ShareStart start);
+
+        /** Changes a topic's configs with the node's identity. */
+        CompletableFuture<?> configure(AlterTopicConfigs change);
     }
+
+    /** A partition that rejects writes, and the check that found it full. */
+    private record Full(Hold hold, Map<String, String> configs, Expiry expiry) {}
 
     private final SharePartitions partitions;
     private final Supplier<MetadataImage> metadata;
     private final LongSupplier setting;
     private final ShareEnvironment environment;
-    private final DelayingGroups groups;
+    private final HoldingGroups groups;
+    private final HoldRecorder recorder;
     private final CompactionHolds compaction;
 
     /** Of the partitions that have expired records. */
-    private final Map<PartitionLeader, ForcedDeletion> expiring = new ConcurrentHashMap<>();
+    private final Map<PartitionLeader, RetentionHolds> expiring = new ConcurrentHashMap<>();
 
     private final Set<PartitionLeader> asking = ConcurrentHashMap.newKeySet();
+    private final Map<PartitionLeader, Full> full = new ConcurrentHashMap<>();
 
     /** As of each partition's last check. */
     private final Map<PartitionLeader, List<UnloadedHold>> unloaded = new ConcurrentHashMap<>();
@@ -78,189 +91,214 @@ public final class QueueHolds implements LogHolds {
         this.metadata = metadata;
         this.setting = setting;
         this.environment = partitions.host().environment();
-        this.groups = new DelayingGroups(metadata, partitions.host().groups(), directory);
+        this.groups = new HoldingGroups(metadata, partitions.host().groups(), directory);
+        this.recorder = new HoldRecorder(groups, directory, metadata, setting, environment.clock());
         this.compaction = new CompactionHolds(groups, directory, environment.clock());
     }
 
+    private HoldPolicy policyOf(TopicImage topic) {
+        return HoldPolicy.of(topic, metadata.get(), setting.getAsLong());
+    }
+
+    /** A dead letter keeps its job's header, but is not scheduled. */
+    static boolean hasDeadLetters(TopicImage topic) {
+        return TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs());
+    }
+
     @Override
-    public long holdMillis() {
-        return groups.ids().isEmpty() ? OFF : setting.getAsLong();
+    public void admit(PartitionLeader leader, BatchBytes batch) {
+        Full state = full.get(leader);
+        if (state != null) {
+            throw rejection(leader.partition(), state.hold());
+        }
+        // Only clusters that use delays pay for reading the batches that need no validation.
+        if (!batch.hasDeliveryTime() && (batch.isValidated() || groups.delaying().isEmpty())) {
+            return;
+        }
+        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
+        if (topic != null
+                && !recorder.hasJobs(topic)
+                && !hasDeadLetters(topic)
+                && policyOf(topic).millis() != OFF
+                && BatchValidator.findsDeliveryTime(batch)) {
+            recorder.onScheduledJob(topic);
+        }
+    }
+
+    /** Names no group, because a producer need not be allowed to describe it. */
+    private static RejectedException rejection(TopicPartition partition, Hold hold) {
+        return new RejectedException(
+                        ErrorCode.LIMIT_EXCEEDED,
+                        partition
+                                + " is at retention.bytes, and deleting its oldest records would"
+                                + (hold.isKnown()
+                                        ? " lose the unfinished job at offset " + hold.offset()
+                                        : " risk unfinished jobs")
+                                + ". Let the workers finish, raise retention.bytes, or give the"
+                                + " share group a dead-letter topic. To give the jobs up, set the"
+                                + " topic's share.retention.hold.ms to -1.")
+                .with("setting", TopicConfig.RETENTION_BYTES.key());
+    }
+
+    @Override
+    public long holdMillis(UUID topicId) {
+        return metadata.get()
+                .topic(topicId)
+                .filter(topic -> !groups.delaying().isEmpty() || recorder.hasJobs(topic))
+                .map(topic -> policyOf(topic).millis())
+                .orElse(OFF);
     }
 
     @Override
     public CompletableFuture<Long> deletableEnd(PartitionLeader leader, Expiry expiry) {
         long logStart = leader.reads().logStartOffset();
-        if (expiry.end() <= logStart) {
+        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
+        if (topic == null || expiry.end() <= logStart) {
             unloaded.remove(leader);
+            full.remove(leader);
             if (expiring.remove(leader) != null) {
-                groups.ids()
-                        .forEach(
-                                id ->
-                                        partitions
-                                                .loaded(key(id, leader))
-                                                .ifPresent(LedShare::endHold));
+                partitions.loadedIn(leader.log().partition()).forEach(LedShare::endHold);
             }
             return completedFuture(logStart);
         }
         if (!asking.add(leader)) {
             return completedFuture(logStart);
         }
-        ForcedDeletion deletion = expiring.computeIfAbsent(leader, first -> new ForcedDeletion());
-        List<UnloadedHold> found = new CopyOnWriteArrayList<>();
-        return groups.find()
-                .thenCompose(all -> heldFrom(all, leader, expiry, found::add))
-                .whenComplete((held, failure) -> unloaded.put(leader, found))
-                .exceptionally(
-                        failure -> {
-                            LOG.warn(
-                                    "Failed to find out whether a queue needs expired records,"
-                                            + " keeping them partition={} reason={}",
-                                    leader.partition(),
-                                    Failures.rejection(failure).getMessage());
-                            return logStart;
+
+        RetentionHolds check =
+                expiring.computeIfAbsent(
+                        leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
+        return check.check(topic, policyOf(topic), expiry)
+                .thenApply(
+                        holds -> {
+                            setFull(
+                                    leader,
+                                    check.overSizeLimit()
+                                            .map(hold -> new Full(hold, topic.configs(), expiry)));
+                            unloaded.put(leader, unloadedOf(leader, holds, expiry));
+                            long heldFrom =
+                                    holds.stream().mapToLong(Hold::offset).min().orElseThrow();
+                            return Math.min(expiry.end(), Math.max(logStart, heldFrom));
                         })
-                .thenApply(held -> decide(deletion, leader, expiry, Math.max(logStart, held)))
+                .exceptionally(
+                        Bugs.orElse("Failed to check the holds on expired records", logStart))
                 .whenComplete((end, failure) -> asking.remove(leader));
     }
 
-    private long decide(
-            ForcedDeletion deletion, PartitionLeader leader, Expiry expiry, long heldFrom) {
-        long end = deletion.deletableEnd(expiry, heldFrom, environment.clock().nanoTime());
-        if (end > heldFrom) {
-            LOG.warn(
-                    "Failed to save any unfinished jobs as dead letters within {} min, deleting"
-                            + " them partition={} from={} to={}",
-                    ForcedDeletion.WAIT_MAX.toMinutes(),
-                    leader.partition(),
-                    heldFrom,
-                    end);
+    private static List<UnloadedHold> unloadedOf(
+            PartitionLeader leader, List<Hold> holds, Expiry expiry) {
+        return holds.stream()
+                .filter(hold -> hold.offset() < expiry.end())
+                .filter(hold -> !hold.isKnown() || hold.kind() == Hold.Kind.UNCLAIMED_JOBS)
+                .map(hold -> UnloadedHold.ofRetention(hold, leader.partition()))
+                .toList();
+    }
+
+    private void setFull(PartitionLeader leader, Optional<Full> state) {
+        if (state.isEmpty()) {
+            full.remove(leader);
+        } else if (full.put(leader, state.get()) == null) {
+            environment.timers().schedule(RECHECK_INTERVAL, () -> recheck(leader));
         }
-        return end;
     }
 
-    private CompletableFuture<Long> heldFrom(
-            List<Group> all, PartitionLeader leader, Expiry expiry, Consumer<UnloadedHold> report) {
-        return all.stream()
-                .filter(group -> group.starts().containsKey(leader.log().partition()))
-                .map(group -> heldBy(group, leader, expiry, report))
-                .reduce((one, other) -> one.thenCombine(other, Math::min))
-                .orElseGet(() -> firstUnclaimed(all, leader, expiry, report));
-    }
-
-    private CompletableFuture<Long> heldBy(
-            Group group, PartitionLeader leader, Expiry expiry, Consumer<UnloadedHold> report) {
-        ShareKey key = key(group.id(), leader);
-        ShareStart start = requireNonNull(group.starts().get(key.partition()));
-        return partitions
-                .describe(key, leader, start)
-                .thenCompose(
-                        backlog ->
-                                backlog.startOffset() < 0 && !group.readsEarlierRecords()
-                                        ? completedFuture(expiry.end())
-                                        : partitions
-                                                .open(key, leader, start, -1)
-                                                .thenCompose(share -> share.hold(expiry)))
-                .whenComplete(
-                        (held, failure) -> {
-                            if (failure != null) {
-                                report.accept(
-                                        UnloadedHold.failed(
-                                                group.id(), leader.partition(), failure));
-                            }
-                        });
-    }
-
-    private CompletableFuture<Long> firstUnclaimed(
-            List<Group> all, PartitionLeader leader, Expiry expiry, Consumer<UnloadedHold> report) {
-        Optional<Group> waiting = all.stream().filter(Group::awaitsWorkers).findFirst();
-        // A dead letter keeps its job's header.
-        boolean hasDeadLetters =
-                metadata.get()
+    /** Retention runs minutes apart, which is too long to keep producers waiting. */
+    private void recheck(PartitionLeader leader) {
+        Full state = full.get(leader);
+        if (state == null) {
+            return;
+        }
+        // Under other configs the expiry is wrong, and could turn jobs into dead letters.
+        if (!leader.isLeading()
+                || holdMillis(leader.topicId()) == OFF
+                || metadata.get()
                         .topic(leader.topicId())
-                        .filter(topic -> TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs()))
-                        .isPresent();
-        if (waiting.isEmpty() || hasDeadLetters) {
-            return completedFuture(expiry.end());
+                        .filter(topic -> topic.configs().equals(state.configs()))
+                        .isEmpty()) {
+            full.remove(leader);
+            return;
         }
-        Previews log = new LogPreviews(leader, waiting.get().rules(), partitions.host().disk());
-        return new UnclaimedJobs(log, environment, expiry.end())
-                .firstOffset(expiry.forcedEnd())
-                .thenApply(
-                        offset -> {
-                            if (offset < expiry.end()) {
-                                report.accept(
-                                        UnloadedHold.unclaimed(
-                                                waiting.get().id(), leader.partition(), offset));
-                            }
-                            return offset;
-                        });
+        var unused = deletableEnd(leader, state.expiry());
+        environment.timers().schedule(RECHECK_INTERVAL, () -> recheck(leader));
+    }
+
+    /**
+     * Completes when the group's topics record its holds, which then outlast its delay config.
+     * Fails with NOT_READY while its coordinator is unavailable.
+     */
+    public CompletableFuture<Void> record(String groupId) {
+        return recorder.record(groupId);
     }
 
     /** For health. */
     public List<UnloadedHold> unloadedHolds(int nodeId, TopicSettings settings) {
-        if (holdMillis() == OFF) {
-            return List.of();
-        }
-        List<UnloadedHold> idle =
-                holdMillis() > 0
-                        ? compaction.idleHolds(nodeId, settings, metadata.get())
-                        : List.of();
-        return Stream.concat(unloaded.values().stream().flatMap(List::stream), idle.stream())
+        unloaded.keySet().removeIf(leader -> holdMillis(leader.topicId()) == OFF);
+        return Stream.concat(
+                        unloaded.values().stream().flatMap(List::stream),
+                        compaction.idleHolds(nodeId, settings, metadata.get()).stream())
                 .toList();
-    }
-
-    private static ShareKey key(String groupId, PartitionLeader leader) {
-        return new ShareKey(groupId, leader.log().partition());
     }
 
     @Override
     public CompactedPartition bounded(CompactedPartition partition) {
-        long holdMillis = holdMillis();
-        if (holdMillis <= 0
-                || metadata.get()
-                        .topic(partition.name().topic())
-                        .filter(TopicImage::internal)
-                        .isPresent()) {
+        MetadataImage image = metadata.get();
+        TopicImage topic = image.topic(partition.log().partition().topicId()).orElse(null);
+        if (topic == null || holdMillis(topic.id()) <= 0) {
+            compaction.forget(partition.log().partition());
             return partition;
         }
+        HoldPolicy policy = policyOf(topic);
+        boolean awaitsGroups = policy.awaitsGroups(topic, image, environment.clock().epochMillis());
         long end =
-                Math.min(
-                        partition.committedEnd(), compaction.compactableEnd(partition, holdMillis));
+                compaction
+                        .of(partition.log(), partition.committedEnd(), policy, awaitsGroups)
+                        .stream()
+                        .mapToLong(hold -> Math.max(0, hold.offset()))
+                        .reduce(partition.committedEnd(), Math::min);
         return new CompactedPartition(partition.name(), partition.log(), partition.policy(), end);
     }
 
     /** For the topic's producers, from any node. */
     public CompletableFuture<SchedulingLimits> limitsOf(TopicImage topic, TopicSettings settings) {
-        TopicIdPartition first = new TopicIdPartition(topic.id(), 0);
         return groups.find()
                 .thenApply(
-                        all -> {
-                            List<Group> readers =
-                                    all.stream()
-                                            .filter(group -> group.starts().containsKey(first))
-                                            .toList();
+                        lookup -> {
+                            List<ShareGroupConfig> readers = readersOf(topic, lookup);
+                            HoldPolicy policy = policyOf(topic);
                             boolean hasGroup = !readers.isEmpty();
                             JobLifetime lifetime =
                                     JobLifetime.of(
-                                            topic, settings, hasGroup ? setting.getAsLong() : OFF);
+                                            topic, settings, hasGroup ? policy : HoldPolicy.OFF);
+                            boolean unlimited =
+                                    lifetime.strict()
+                                            && readers.stream()
+                                                    .allMatch(one -> one.deadLetters().isEmpty());
                             return new SchedulingLimits(
-                                    lifetime.millis(),
+                                    unlimited ? -1 : lifetime.millis(),
                                     hasGroup,
                                     lifetime.isSizeLimited(),
-                                    hasGroup
-                                            && readers.stream()
-                                                    .allMatch(
-                                                            group ->
-                                                                    lifetime.savesJobsOf(
-                                                                            group.rules()
-                                                                                    .config())));
+                                    hasGroup && readers.stream().allMatch(lifetime::savesJobsOf));
                         });
     }
 
-    /** Forgets deleted topics and ended leader epochs. */
+    private List<ShareGroupConfig> readersOf(TopicImage topic, HoldingGroups.Lookup lookup) {
+        List<Group> holders = lookup.holdersOf(topic.id());
+        if (!holders.stream().allMatch(Group::isCurrent)) {
+            throw new RejectedException(
+                    ErrorCode.NOT_READY,
+                    "The coordinator of a share group with delays is unavailable.");
+        }
+        return holders.stream()
+                .filter(Group::delays)
+                .map(group -> groups.rules(group.id()).config())
+                .toList();
+    }
+
+    /** Forgets deleted topics and ended leader epochs, and updates what the topics record. */
     public void cleanUp() {
         expiring.keySet().removeIf(leader -> !leader.isLeading());
         unloaded.keySet().removeIf(leader -> !leader.isLeading());
         compaction.forgetDeleted(metadata.get());
+        recorder.recordAll();
     }
 }

@@ -33,7 +33,8 @@ final class ScheduleWatch {
             List<Range> jobs, JobLifetime lifetime, ShareGroupConfig group) {
         reads.keySet().retainAll(jobs.stream().map(Range::start).toList());
         for (Range job : jobs) {
-            if (lifetime.millis() >= 0
+            if (!lifetime.strict()
+                    && lifetime.millis() >= 0
                     && job.deadlineMillis() - timestampMillis(job.start()) > lifetime.millis()) {
                 return Optional.of(
                         "has a job at offset "

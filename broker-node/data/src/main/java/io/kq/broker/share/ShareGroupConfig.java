@@ -54,4 +54,9 @@ public record ShareGroupConfig(
             boolean autoCreate,
             String requiredPrefix,
             Optional<AclClient> setBy) {}
+
+    /** Whether it has a dead-letter topic, and its dead letters have a copy of their record. */
+    boolean copiesDeadLetters() {
+        return deadLetters.filter(DeadLetters::copyRecord).isPresent();
+    }
 }

@@ -250,6 +250,13 @@ public final class SharePartitions {
         return Optional.ofNullable(slot(key)).filter(slot -> !slot.isOver()).map(Slot::loaded);
     }
 
+    /** The loaded share partitions of all groups in one partition. */
+    List<LedShare> loadedIn(TopicIdPartition partition) {
+        return slots.keySet().stream()
+                .flatMap(id -> loaded(new ShareKey(id, partition)).stream())
+                .toList();
+    }
+
     /** The principal of the member's locks from an earlier leader; empty: none is known. */
     public String lockOwner(String groupId, String memberId) {
         for (Slot slot : slots.getOrDefault(groupId, Map.of()).values()) {

@@ -9,24 +9,28 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Looks for scheduled jobs among the expired records of a partition that no group reads yet. That
- * can be any partition of the cluster, so it reads only their beginning.
+ * Looks for scheduled jobs among the expired records of a partition that no group reads yet.
  *
  * @param end of the expired records
  */
 record UnclaimedJobs(Previews log, ShareEnvironment environment, long end) {
 
-    /** After a job's time. The configs of a deleted group look like those of a new one. */
-    private static final Duration WORKER_WAIT = Duration.ofDays(7);
+    /** How long after its time a job waits for a group to read its topic. */
+    static final Duration WORKER_WAIT = Duration.ofDays(7);
 
-    private static final int READS_MAX = 16;
+    private static final int SAMPLE_READS = 16;
     private static final int ENTRIES_PER_READ = 4_096;
     private static final Duration DOWNLOAD_POLL = Duration.ofMillis(100);
     private static final int DOWNLOAD_POLLS_MAX = 300;
 
-    /** Completes with the offset of the first job, or else with the end. Damaged records may go. */
-    CompletableFuture<Long> firstOffset(long from) {
-        return search(from, READS_MAX, DOWNLOAD_POLLS_MAX)
+    /**
+     * Completes with the offset of the first job, or else with the end. Damaged records may go.
+     *
+     * @param sample whether to read only the first records, of a topic that is not known to have
+     *     jobs
+     */
+    CompletableFuture<Long> firstOffset(long from, boolean sample) {
+        return search(from, sample ? SAMPLE_READS : Integer.MAX_VALUE, DOWNLOAD_POLLS_MAX)
                 .exceptionallyCompose(
                         failure ->
                                 Failures.rejection(failure).code() == ErrorCode.STORAGE_FAULT

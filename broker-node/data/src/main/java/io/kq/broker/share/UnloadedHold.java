@@ -1,5 +1,6 @@
 package io.kq.broker.share;
 
+import io.kq.broker.partition.Hold;
 import io.kq.protocol.TopicPartition;
 
 /**
@@ -10,27 +11,23 @@ import io.kq.protocol.TopicPartition;
  */
 public record UnloadedHold(String groupId, String reason) {
 
-    static UnloadedHold unclaimed(String groupId, TopicPartition partition, long offset) {
+    static UnloadedHold ofRetention(Hold hold, TopicPartition partition) {
         return new UnloadedHold(
-                groupId,
+                hold.name(),
                 partition
-                        + " keeps all records from offset "
-                        + offset
-                        + " on, because the group has no topic yet and may need its scheduled"
-                        + " jobs.");
+                        + (hold.isKnown()
+                                ? " keeps all records from offset "
+                                        + hold.offset()
+                                        + " on, because no group has claimed its scheduled jobs"
+                                        + " yet."
+                                : " keeps its expired records, because the group's coordinator or"
+                                        + " state is unavailable."));
     }
 
-    static UnloadedHold neverFetched(String groupId, TopicPartition partition) {
+    static UnloadedHold ofCompaction(Hold hold, TopicPartition partition) {
         return new UnloadedHold(
-                groupId,
-                partition + " is not compacted, because the group has never fetched from it.");
-    }
-
-    static UnloadedHold failed(String groupId, TopicPartition partition, Throwable failure) {
-        return new UnloadedHold(
-                groupId,
+                hold.name(),
                 partition
-                        + " keeps its expired records, because the group's state is unavailable: "
-                        + Failures.rejection(failure).getMessage());
+                        + " is not compacted, because its first record may be an unfinished job.");
     }
 }

@@ -39,7 +39,10 @@ final class HeldRetention {
             asked =
                     log.deletableEnd(
                             new LogHolds.Expiry(
-                                    end, search.retainedFrom(policy.extendedBy(holdMillis))));
+                                    end,
+                                    search.retainedFrom(policy.extendedBy(holdMillis)),
+                                    search.retainedFrom(
+                                            new RetentionPolicy(-1, policy.retentionBytes()))));
         }
         if (!asked.isDone()) {
             deletable = asked;

@@ -82,7 +82,7 @@ record LeadersLog(PartitionLeader leader) implements LedLog {
 
     @Override
     public long holdMillis() {
-        return leader.reads().holds().holdMillis();
+        return leader.reads().holds().holdMillis(leader.topicId());
     }
 
     @Override

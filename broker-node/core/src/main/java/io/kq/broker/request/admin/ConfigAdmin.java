@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +64,8 @@ public final class ConfigAdmin {
     private final RemoteBrokers brokers;
     private final DeadLetterAccess deadLetters;
     private final BackupOptOut optOut;
+    private volatile Function<String, CompletableFuture<Void>> holdRecorder =
+            groupId -> completedFuture(null);
 
     ConfigAdmin(
             AdminOperations.Host host,
@@ -83,6 +86,14 @@ public final class ConfigAdmin {
 
     public DeadLetterAccess deadLetters() {
         return deadLetters;
+    }
+
+    /**
+     * Names what stores a group's holds on its topics before its delay changes. Afterwards nothing
+     * else may show that it has scheduled jobs.
+     */
+    public void useHoldRecorder(Function<String, CompletableFuture<Void>> recorder) {
+        holdRecorder = recorder;
     }
 
     /** The brokers, and the topics and groups with configs that the caller may describe. */
@@ -182,7 +193,10 @@ public final class ConfigAdmin {
         Set<String> named = values.stream().map(ConfigEdit::name).collect(Collectors.toSet());
         Stream<String> changeable =
                 switch (type) {
-                    case TOPIC -> Arrays.stream(TopicConfig.values()).map(TopicConfig::key);
+                    case TOPIC ->
+                            Arrays.stream(TopicConfig.values())
+                                    .filter(one -> one != TopicConfig.SHARE_RETENTION_HOLDERS)
+                                    .map(TopicConfig::key);
                     case GROUP -> Arrays.stream(GroupConfig.values()).map(GroupConfig::key);
                     case BROKER -> KeyCatalog.LIVE.stream().map(ConfigKey::name);
                 };
@@ -405,6 +419,13 @@ public final class ConfigAdmin {
         return deadLetters
                 .authorize(context, groupId, after, values.keySet(), settings.now())
                 .thenAccept(values::putAll)
+                .thenCompose(
+                        allowed ->
+                                validateOnly
+                                                || !values.containsKey(
+                                                        GroupConfig.SHARE_DELIVERY_DELAY.key())
+                                        ? completedFuture(null)
+                                        : holdRecorder.apply(groupId))
                 .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
                 .thenCompose(change -> changes.submit(context, requestId, change))
                 .thenApply(applied -> new Applied<>(List.of(), applied.version()));

@@ -57,7 +57,12 @@ final class ConfigResolver {
             List<Synonym> synonyms = new ArrayList<>(inherited.synonyms());
             String override = overrides.get(config.key());
             if (override != null) {
-                synonyms.add(0, new Synonym(config.key(), override, Source.TOPIC));
+                // Tools that reconcile a topic's own configs would delete the brokers' record.
+                Source source =
+                        config == TopicConfig.SHARE_RETENTION_HOLDERS
+                                ? Source.DEFAULT
+                                : Source.TOPIC;
+                synonyms.add(0, new Synonym(config.key(), override, source));
             }
             entries.add(
                     new ConfigEntry(

@@ -87,6 +87,7 @@ public final class BatchAppender {
     /** Adds {@code stored}, which is what validation made of the batch. Throws as above. */
     void add(PartitionLeader leader, Append append, BatchBytes stored) {
         requireReplicable(stored);
+        leader.reads().holds().admit(leader, stored);
         Acks acks = append.acks();
         Offer offer =
                 new Offer(

@@ -6,6 +6,7 @@ import io.kq.broker.share.QueueHolds;
 import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareDescription;
 import io.kq.broker.share.state.ShareKey;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -17,6 +18,11 @@ record RoutedDirectory(ShareHost host, ShareRouter router) implements QueueHolds
     @Override
     public CompletableFuture<Map<TopicIdPartition, ShareStart>> startsOf(String groupId) {
         return host.allStarts().apply(groupId);
+    }
+
+    @Override
+    public CompletableFuture<?> configure(AlterTopicConfigs change) {
+        return host.topicConfigurer().apply(change);
     }
 
     @Override

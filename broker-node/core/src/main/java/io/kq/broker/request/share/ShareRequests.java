@@ -291,6 +291,11 @@ public final class ShareRequests implements AutoCloseable {
                                         "Topic '" + topic + "' does not exist."));
     }
 
+    /** {@link QueueHolds#record(String)}. The caller authorizes the request. */
+    public CompletableFuture<Void> recordHolds(String groupId) {
+        return local.holds().record(groupId);
+    }
+
     /** The group's dead-letter topic, if it has one. */
     public Optional<String> deadLetterTopic(String groupId) {
         return host.group(groupId).config().deadLetters().map(letters -> letters.topic());

@@ -1,5 +1,6 @@
 package io.kq.broker.request.share;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.HandMadeMetadata;
@@ -12,6 +13,8 @@ import io.kq.broker.statelog.StateLog;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.DeliveryTime;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
@@ -35,12 +38,12 @@ class HoldReportTest {
 
     private final long now = Clock.system().epochMillis();
     private final Map<TopicIdPartition, ShareStart> starts = new ConcurrentHashMap<>();
+    private final HandMadeMetadata metadata = new HandMadeMetadata();
     private LoneShareNode node;
     private TopicIdPartition jobs;
 
     @BeforeEach
     void start(@TempDir Path directory) {
-        HandMadeMetadata metadata = new HandMadeMetadata();
         metadata.broker(1, 2001, 1);
         metadata.metadataVersion(FeatureLevel.METADATA_0_5);
         jobs =
@@ -57,10 +60,10 @@ class HoldReportTest {
     }
 
     @Test
-    void aGroupWithOnlyConfigsIsReportedWhileItHolds() {
+    void anUnclaimedJobIsReportedWhileItHolds() {
         produce(1, now + 3_600_000);
         assertThat(expireBefore(1)).isZero();
-        assertThat(node.shares.unloadedHolds()).map(UnloadedHold::groupId).containsExactly(GROUP);
+        assertThat(node.shares.unloadedHolds()).map(UnloadedHold::groupId).containsExactly("");
 
         expireBefore(0);
         assertThat(node.shares.unloadedHolds()).isEmpty();
@@ -89,14 +92,39 @@ class HoldReportTest {
         Eventually.eventually("the hold ends", () -> holdersOfCompaction().isEmpty());
     }
 
+    @Test
+    void anOutageOfTheCoordinatorPausesOnlyTheTopicsOfItsGroup() {
+        metadata.metadataVersion(FeatureLevel.METADATA_0_6);
+        metadata.topic("plain", Map.of(), 1);
+        Eventually.eventually("a leader", () -> node.leader("plain").isLeading());
+        produce("plain", 1, 0);
+        starts.put(jobs, new ShareStart(1, 1));
+        produce(1, now);
+        assertThat(expireBefore("jobs", 1)).isEqualTo(1);
+
+        node.coordinator = failedFuture(new RejectedException(ErrorCode.NOT_READY, "unavailable"));
+
+        assertThat(expireBefore("plain", 1)).isEqualTo(1);
+        assertThat(expireBefore("jobs", 1)).isZero();
+        assertThat(node.shares.unloadedHolds()).map(UnloadedHold::groupId).containsExactly(GROUP);
+        assertThat(node.shares.recordHolds(GROUP)).isCompletedExceptionally();
+    }
+
     private List<String> holdersOfCompaction() {
         assertThat(node.registry.compacted()).isNotEmpty();
         return node.shares.unloadedHolds().stream().map(UnloadedHold::groupId).toList();
     }
 
     private long expireBefore(long offset) {
-        PartitionLeader leader = node.leader("jobs");
-        return leader.reads().holds().deletableEnd(leader, new LogHolds.Expiry(offset, 0)).join();
+        return expireBefore("jobs", offset);
+    }
+
+    private long expireBefore(String topic, long offset) {
+        PartitionLeader leader = node.leader(topic);
+        return leader.reads()
+                .holds()
+                .deletableEnd(leader, new LogHolds.Expiry(offset, 0, 0))
+                .join();
     }
 
     private List<ShareNotice> notices() {
@@ -105,6 +133,10 @@ class HoldReportTest {
     }
 
     private void produce(int count, long deliverAt) {
+        produce("jobs", count, deliverAt);
+    }
+
+    private void produce(String topic, int count, long deliverAt) {
         List<BatchRecord.Header> headers =
                 List.of(
                         new BatchRecord.Header(
@@ -113,7 +145,7 @@ class HoldReportTest {
         for (int i = 0; i < count; i++) {
             batch.append(now, new byte[1], new byte[1], headers);
         }
-        new StateLog(node.leader("jobs"), Clock.system())
+        new StateLog(node.leader(topic), Clock.system())
                 .append(batch.build(CompressionCodec.NONE))
                 .join();
     }

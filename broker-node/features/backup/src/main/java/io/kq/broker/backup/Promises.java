@@ -10,6 +10,7 @@ import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.backup.ClusterBackup.Topic;
+import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorFact;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -63,13 +64,26 @@ final class Promises {
                                                 && !config.value().startsWith("-"))
                         .map(ClusterBackup.GroupConfig::groupId)
                         .collect(Collectors.toSet());
+        Map<UUID, JobHolders> held = new HashMap<>();
+        for (Topic topic : point.topics()) {
+            JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(topic.configs()))
+                    .ifPresent(holders -> held.put(topic.id(), holders));
+        }
         for (Group group : point.groups()) {
-            if (delaying.contains(group.id())) {
-                group.shareOffsets()
-                        .orElse(Map.of())
-                        .forEach((id, at) -> unfinishedJobs.merge(id, at.offset(), Math::min));
+            for (var position : group.shareOffsets().orElse(Map.of()).entrySet()) {
+                JobHolders holders = held.get(position.getKey().topicId());
+                if (delaying.contains(group.id())
+                        || (holders != null && holders.groups().contains(group.id()))) {
+                    unfinishedJobs.merge(
+                            position.getKey(), position.getValue().offset(), Math::min);
+                }
             }
         }
+        // Until a group reads a topic with jobs, any of its records may be one.
+        point.topics().stream()
+                .filter(topic -> held.containsKey(topic.id()))
+                .flatMap(topic -> partitionsOf(topic).stream())
+                .forEach(id -> unfinishedJobs.putIfAbsent(id, 0L));
     }
 
     private StaticRetention longestDefaults() {

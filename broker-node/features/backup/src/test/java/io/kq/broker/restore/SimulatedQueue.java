@@ -1,6 +1,7 @@
 package io.kq.broker.restore;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.capacity.Store;
@@ -26,7 +27,10 @@ import io.kq.broker.share.ShareRead;
 import io.kq.broker.share.state.LedStates;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.StateLane;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.SharePosition;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.heap.MemoryPlan;
@@ -132,6 +136,12 @@ final class SimulatedQueue implements QueueHolds.Directory {
         return partitions
                 .describe(asked, node.leader(TOPIC), from)
                 .thenApply(ShareBacklog::startOffset);
+    }
+
+    @Override
+    public CompletableFuture<?> configure(AlterTopicConfigs change) {
+        return failedFuture(
+                new RejectedException(ErrorCode.NOT_CONTROLLER, "There is no controller."));
     }
 
     private StoreBudget budget(Store store) {

@@ -11,6 +11,7 @@ import io.kq.mirror.sync.Round;
 import io.kq.protocol.config.MinIsr;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorSelection.Part;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ record TopicComparison(Round round, List<String> topics) {
                 round.skips(Part.TOPIC_CONFIGS)
                         ? Map.of()
                         : round.reads().topicConfigs(topics, round.report()::unchecked);
+        HoldComparison holds = new HoldComparison(round);
         for (var original :
                 new TreeMap<>(round.source().admin().replicationFactors(topics)).entrySet()) {
             String name = original.getKey();
@@ -42,7 +44,11 @@ record TopicComparison(Round round, List<String> topics) {
                                     round.local().defaultReplicationFactor(), Map.of())
                             : guarantees(copy);
             report(Deviation.DURABILITY, name, "is less durable", here.weakerThan(there));
-            report(Deviation.RETENTION, name, "loses records earlier", here.shorterThan(there));
+            List<String> shorter = new ArrayList<>(here.shorterThan(there));
+            if (withConfigs) {
+                holds.shorterThan(there.configs(), requireNonNull(copy)).ifPresent(shorter::add);
+            }
+            report(Deviation.RETENTION, name, "loses records earlier", shorter);
         }
         warnOfDeletedTopics();
     }

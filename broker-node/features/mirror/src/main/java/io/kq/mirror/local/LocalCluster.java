@@ -37,6 +37,9 @@ public interface LocalCluster {
     /** A config that is missing has its built-in default. */
     Map<TopicConfig, String> topicDefaults();
 
+    /** The value of {@code group.share.retention.hold.ms} in effect. */
+    long retentionHoldMillis();
+
     /** That of a topic which is created now. */
     int defaultReplicationFactor();
 

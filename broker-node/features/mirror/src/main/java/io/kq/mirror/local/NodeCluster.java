@@ -3,6 +3,7 @@ package io.kq.mirror.local;
 import io.kq.broker.access.AccessConfig;
 import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ConfigEdit;
@@ -100,6 +101,11 @@ public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation c
     @Override
     public Map<TopicConfig, String> topicDefaults() {
         return host.partitions().topicSettings().defaults();
+    }
+
+    @Override
+    public long retentionHoldMillis() {
+        return ShareGroupKeys.retentionHoldMillis(host.settings().now(), image());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.kq.mirror.source;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.schema.copy.RegistryTransport;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,14 @@ public interface RemoteCluster extends AutoCloseable {
      */
     List<SourceGroup> withFinishedJobs(
             List<SourceGroup> groups, BiConsumer<String, String> onFailure);
+
+    /**
+     * How long after its timestamp the topic keeps an unfinished job of a group with delays. Empty
+     * if that is unlimited, or if the source holds no jobs, as Kafka does not.
+     */
+    default Optional<Duration> jobLifetime(String topic) {
+        return Optional.empty();
+    }
 
     /** With what Kafka's protocol leaves out. Empty unless the file sets {@code kq.copy.users}. */
     Optional<ClusterBackup.Rules> exportRules();

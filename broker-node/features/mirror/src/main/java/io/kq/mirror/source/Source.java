@@ -13,6 +13,7 @@ import io.kq.schema.copy.HttpTransport;
 import io.kq.schema.copy.RegistryTransport;
 import io.kq.schema.copy.SourceRegistry;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -159,6 +160,14 @@ public final class Source implements RemoteCluster {
             }
         }
         return all;
+    }
+
+    @Override
+    public Optional<Duration> jobLifetime(String topic) {
+        if (kafkaAdmin().kqLevel() < FeatureLevel.METADATA_0_5) {
+            return Optional.empty();
+        }
+        return cancellation.await(kqAdmin().shareGroups().schedulingLimits(topic)).delayMax();
     }
 
     private CompletableFuture<SourceGroup> readPositions(SourceGroup group) {

@@ -2,6 +2,7 @@ package io.kq.mirror.sync;
 
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.mirror.source.SourceAdmin;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.MinIsr;
@@ -87,6 +88,16 @@ record ConfigCopy(Map<String, String> configs, List<String> unsupported) {
             copy.configs.putAll(KEEP_EVERYTHING.values());
         }
         return copy;
+    }
+
+    /** Leaves out the hold on jobs where it cannot be stored yet. The comparison reports that. */
+    ConfigCopy supportedAt(int metadataVersion) {
+        Map<String, String> supported = new TreeMap<>(configs);
+        if (metadataVersion < FeatureLevel.METADATA_0_6) {
+            supported.remove(TopicConfig.SHARE_RETENTION_HOLDERS.key());
+            supported.remove(TopicConfig.SHARE_RETENTION_HOLD_MS.key());
+        }
+        return new ConfigCopy(supported, unsupported);
     }
 
     private void take(TopicConfig config, String value, boolean own, String defaultValue) {

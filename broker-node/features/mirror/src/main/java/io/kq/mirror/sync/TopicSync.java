@@ -373,7 +373,9 @@ public record TopicSync(Round round) {
     }
 
     private ConfigCopy translate(SourceCluster.Topic topic, SourceAdmin.Configs effective) {
-        ConfigCopy copy = ConfigCopy.of(effective, round.local().topicDefaults());
+        ConfigCopy copy =
+                ConfigCopy.of(effective, round.local().topicDefaults())
+                        .supportedAt(round.target().image().cluster().metadataVersion());
         if (!copy.unsupported().isEmpty()) {
             round.report()
                     .warn(

@@ -2,6 +2,7 @@ package io.kq.mirror.control;
 
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigResource;
+import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.decision.AlterMemberships;
 import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.decision.BrokerCapacity;
@@ -218,6 +219,11 @@ final class SimulatedCluster implements LocalCluster {
     @Override
     public Map<TopicConfig, String> topicDefaults() {
         return Map.of();
+    }
+
+    @Override
+    public long retentionHoldMillis() {
+        return QueueHolds.DEFAULT_MILLIS;
     }
 
     @Override

@@ -8,6 +8,8 @@ import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.broker.share.QueueHolds;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.client.KqProducer;
+import io.kq.client.ProducerConfig;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.SchedulingLimits;
 import io.kq.runtime.Clock;
@@ -20,12 +22,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -119,11 +124,7 @@ class ScheduledJobsIT {
             }
         }
         lowered.configure(ConfigResource.topic("lowered"), "retention.ms=100");
-        JobQueue unrelated =
-                new JobQueue(cluster, admin, "unrelated").create(1, "retention.ms=1000");
-        send(unrelated, "", 0);
-        eventually(
-                "retention of another topic", () -> offset(unrelated, OffsetSpec.earliest()) == 1);
+        awaitRetention("unrelated");
         for (JobQueue queue : queues) {
             assertThat(offset(queue, OffsetSpec.earliest())).as(queue.name()).isZero();
         }
@@ -144,8 +145,7 @@ class ScheduledJobsIT {
     void withoutAHoldHealthWarnsAndTheLimitCountsFromTheTimestamp() throws Exception {
         JobQueue queue = queue("unheld").create(1).subscribe();
         assertThat(admin.shareGroups().schedulingLimits("unheld").join())
-                .isEqualTo(
-                        new SchedulingLimits(Optional.of(Duration.ofDays(97)), true, false, false));
+                .isEqualTo(new SchedulingLimits(Optional.empty(), true, false, false));
         queue.configure(ConfigResource.allBrokers(), QueueHolds.SETTING + "=-1");
         try {
             long dayMillis = Duration.ofDays(1).toMillis();
@@ -182,11 +182,78 @@ class ScheduledJobsIT {
                     .join();
         }
         eventually("no warning", () -> queue.findings().isEmpty());
+        assertThat(admin.shareGroups().schedulingLimits("unheld").join().delayMax())
+                .contains(Duration.ofDays(97));
+    }
+
+    /** Returns after retention has run for a topic that expires later than those before. */
+    private static void awaitRetention(String name) throws Exception {
+        JobQueue later = new JobQueue(cluster, admin, name).create(1, "retention.ms=1000");
+        send(later, "", 0);
+        eventually("retention of another topic", () -> offset(later, OffsetSpec.earliest()) == 1);
+    }
+
+    @Test
+    void jobsOutliveTheDelayConfigUntilTheOffsetsAreDeleted() throws Exception {
+        JobQueue queue =
+                queue("undelayed")
+                        .configureGroup("share.delivery.delay.ms=3600000")
+                        .create(1)
+                        .subscribe();
+        send(queue, "reminder", 0);
+        admin.shareGroups().describe(queue.name()).join();
+
+        admin.alterConfigs(
+                        ConfigResource.group(queue.name()),
+                        Map.of("share.delivery.delay.ms", Optional.empty()),
+                        false)
+                .join();
+        queue.configure(ConfigResource.topic(queue.name()), "retention.ms=100");
+        awaitRetention("after-undelayed");
+        assertThat(offset(queue, OffsetSpec.earliest())).isZero();
+
+        kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
+    }
+
+    /** The job lies behind more records than a sample of the log would cover. */
+    @ParameterizedTest
+    @EnumSource
+    void aJobWaitsInATopicThatItsGroupHasYetToRead(Client client) throws Exception {
+        queue("first-" + client).create(1).subscribe();
+        JobQueue second =
+                new JobQueue(cluster, admin, "second-" + client).create(1, "segment.bytes=1000000");
+        for (int i = 0; i < 20; i++) {
+            producer.send(second.job("plain", 500_000, 0)).get();
+        }
+        if (client == Client.KAFKA) {
+            send(second, "reminder", inMillis(3_600_000));
+        } else {
+            try (KqProducer grpc =
+                    KqProducer.open(
+                            ClientConfig.of(cluster.bootstrapServers()),
+                            ProducerConfig.defaults())) {
+                grpc.send(
+                                io.kq.client.ProducerRecord.of(second.name(), new byte[LARGE])
+                                        .deliverAfter(Duration.ofHours(1)))
+                        .join();
+            }
+        }
+
+        ConfigResource topic = ConfigResource.topic(second.name());
+        second.configure(topic, "retention.ms=100");
+        eventually(
+                "the deletion of plain records", () -> offset(second, OffsetSpec.earliest()) > 0);
+        awaitRetention("after-second-" + client);
+        assertThat(offset(second, OffsetSpec.earliest())).isLessThanOrEqualTo(20);
+
+        second.configure(topic, "share.retention.holders=none");
+        eventually("the release", () -> offset(second, OffsetSpec.earliest()) == 21);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aSizeLimitIsReportedAndWithADeadLetterTopicLosesNoJob(boolean tiered) throws Exception {
+    void aSizeLimitRejectsWritesUntilADeadLetterCanSaveTheJob(boolean tiered) throws Exception {
         String name = "sized-" + tiered;
         JobQueue queue =
                 queue(name)
@@ -198,10 +265,11 @@ class ScheduledJobsIT {
                         .subscribe();
         send(queue, "reminder", inMillis(3_600_000));
         admin.shareGroups().describe(name).join();
-        eventually("the warning", () -> queue.findings().contains("jobs_at_risk"));
+        eventually("a rejected write", () -> !isAccepted(queue));
+        assertThat(offset(queue, OffsetSpec.earliest())).isZero();
 
         queue.configureGroup("errors.deadletterqueue.topic.name=dlq." + name);
-        eventually("no warning", () -> queue.findings().isEmpty());
+        eventually("an accepted write", () -> isAccepted(queue));
         eventually(
                 "the deletion",
                 () -> {
@@ -214,6 +282,18 @@ class ScheduledJobsIT {
         assertThat(letter.source().offset()).isZero();
         assertThat(letter.original().orElseThrow().value())
                 .isEqualTo(queue.job("reminder", LARGE, 0).value());
+    }
+
+    private static boolean isAccepted(JobQueue queue) throws Exception {
+        try {
+            send(queue, "other", 0);
+            return true;
+        } catch (ExecutionException rejected) {
+            assertThat(rejected.getCause())
+                    .isInstanceOf(PolicyViolationException.class)
+                    .hasMessageContaining("retention.bytes");
+            return false;
+        }
     }
 
     @ParameterizedTest

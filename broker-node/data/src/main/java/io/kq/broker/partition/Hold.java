@@ -1,0 +1,44 @@
+package io.kq.broker.partition;
+
+/**
+ * One holder's claim on the records of a partition.
+ *
+ * @param name of the share group or mirror, or the ids of the replicas; otherwise empty
+ * @param offset the first record that must stay, or {@link #UNKNOWN}
+ * @param keepsTombstones whether the tombstones and transaction markers before it must stay too
+ */
+public record Hold(Kind kind, String name, long offset, boolean keepsTombstones) {
+
+    /** The holder cannot be asked, so every record stays. */
+    public static final long UNKNOWN = -1;
+
+    /** The offset of a hold that keeps only tombstones. */
+    public static final long NO_RECORD = Long.MAX_VALUE;
+
+    /** Who holds the records. */
+    public enum Kind {
+        /** A share group with unfinished jobs. */
+        SHARE_GROUP,
+        /** Scheduled jobs that no share group reads yet. */
+        UNCLAIMED_JOBS,
+        /** A mirror, whose source may still have the records. */
+        MIRROR,
+        /** The continuous backup, which has yet to copy them. */
+        BACKUP,
+        /** Replicas that are out of sync. */
+        REPLICA
+    }
+
+    public Hold(Kind kind, String name, long offset) {
+        this(kind, name, offset, false);
+    }
+
+    public boolean isKnown() {
+        return offset != UNKNOWN;
+    }
+
+    /** The same holder's claim from a later offset on. */
+    public Hold notBefore(long later) {
+        return later > offset ? new Hold(kind, name, later, keepsTombstones) : this;
+    }
+}

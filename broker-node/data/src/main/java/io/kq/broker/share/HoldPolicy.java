@@ -1,0 +1,79 @@
+package io.kq.broker.share;
+
+import io.kq.broker.partition.LogHolds;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.mirror.MirroredTopic;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How one topic holds jobs, according to its configs and its cluster. Pure.
+ *
+ * @param millis how much longer than its retention a job is kept, or {@link LogHolds#OFF}
+ * @param strict whether a job stays beyond that and beyond the size limit, unless a dead letter has
+ *     saved it
+ * @param stored who holds the topic's jobs
+ * @param inherited whether {@code stored} was recorded for the original of this restored or
+ *     mirrored topic
+ */
+public record HoldPolicy(
+        long millis, boolean strict, Optional<JobHolders> stored, boolean inherited) {
+
+    static final HoldPolicy OFF = new HoldPolicy(LogHolds.OFF, false, Optional.empty(), false);
+
+    /** The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that defers to the node. */
+    private static final long AS_NODE = -2;
+
+    /** {@code setting}: the value of {@link QueueHolds#SETTING}. */
+    public static HoldPolicy of(TopicImage topic, MetadataImage image, long setting) {
+        if (topic.internal()) {
+            return OFF;
+        }
+        Optional<JobHolders> stored = JobHolders.parse(storedText(topic));
+        Optional<JobHolders> copied =
+                stored.filter(one -> !one.origin().equals(origin(topic, image)));
+        long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(topic.configs());
+        long millis =
+                own != AS_NODE
+                        ? own
+                        : Math.max(
+                                setting, copied.map(JobHolders::holdMillis).orElse(LogHolds.OFF));
+        return new HoldPolicy(
+                millis,
+                millis != LogHolds.OFF && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
+                stored,
+                copied.isPresent());
+    }
+
+    static String storedText(TopicImage topic) {
+        return topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
+    }
+
+    /** A restored cluster keeps the ids of its topics, but has its own creation time. */
+    static String origin(TopicImage topic, MetadataImage image) {
+        return topic.id() + "@" + image.cluster().createdAtMillis();
+    }
+
+    /** The share groups that the topic names as its holders. */
+    List<String> groups() {
+        return stored.map(JobHolders::groups).orElse(List.of());
+    }
+
+    /**
+     * Whether a copy still waits for the groups of its original. Any record may be their job,
+     * because a group's own delay needs no header.
+     */
+    boolean awaitsGroups(TopicImage topic, MetadataImage image, long nowMillis) {
+        long copiedMillis =
+                Math.max(
+                        Math.max(topic.createdAtMillis(), image.cluster().createdAtMillis()),
+                        topic.mirror().map(MirroredTopic::sinceMillis).orElse(0L));
+        return inherited
+                && !groups().isEmpty()
+                && nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis();
+    }
+}

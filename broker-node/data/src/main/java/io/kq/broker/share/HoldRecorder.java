@@ -1,0 +1,185 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.partition.LogHolds;
+import io.kq.broker.share.HoldingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Lookup;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.runtime.Bugs;
+import io.kq.runtime.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Keeps each topic's {@link JobHolders} up to date. Every node does, and all reach the same value,
+ * so a failed or overtaken write is corrected by the next round. Any thread; never blocks.
+ */
+final class HoldRecorder {
+
+    private final HoldingGroups groups;
+    private final QueueHolds.Directory directory;
+    private final Supplier<MetadataImage> metadata;
+    private final LongSupplier setting;
+    private final Clock clock;
+
+    /** The topics in which this node has seen a scheduled job, until they record that. */
+    private final Set<UUID> unrecorded = ConcurrentHashMap.newKeySet();
+
+    HoldRecorder(
+            HoldingGroups groups,
+            QueueHolds.Directory directory,
+            Supplier<MetadataImage> metadata,
+            LongSupplier setting,
+            Clock clock) {
+        this.groups = groups;
+        this.directory = directory;
+        this.metadata = metadata;
+        this.setting = setting;
+        this.clock = clock;
+    }
+
+    /** Whether the topic is known to have jobs. */
+    boolean hasJobs(TopicImage topic) {
+        return JobHolders.isHeld(HoldPolicy.storedText(topic)) || unrecorded.contains(topic.id());
+    }
+
+    void onScheduledJob(TopicImage topic) {
+        if (!hasJobs(topic) && unrecorded.add(topic.id())) {
+            recordAll();
+        }
+    }
+
+    void recordAll() {
+        var unused =
+                groups.find()
+                        .thenCompose(this::store)
+                        .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
+    }
+
+    /** Completes when the topics of a group with delays name it. */
+    CompletableFuture<Void> record(String groupId) {
+        if (!isSupported(metadata.get()) || !groups.delaying().contains(groupId)) {
+            return completedFuture(null);
+        }
+        return groups.find()
+                .thenCompose(
+                        lookup -> {
+                            if (lookup.groups().stream()
+                                    .anyMatch(
+                                            one -> one.id().equals(groupId) && !one.isCurrent())) {
+                                throw new RejectedException(
+                                        ErrorCode.NOT_READY,
+                                        "The delay of share group '"
+                                                + groupId
+                                                + "' cannot be changed while its coordinator is"
+                                                + " unavailable, because its topics must first"
+                                                + " record its scheduled jobs.");
+                            }
+                            return store(lookup);
+                        });
+    }
+
+    private static boolean isSupported(MetadataImage image) {
+        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+    }
+
+    private CompletableFuture<Void> store(Lookup lookup) {
+        MetadataImage image = lookup.image();
+        MetadataImage latest = metadata.get();
+        unrecorded.removeIf(
+                id ->
+                        latest.topic(id).isEmpty()
+                                || image.topic(id)
+                                        .map(HoldPolicy::storedText)
+                                        .filter(JobHolders::isHeld)
+                                        .isPresent());
+        if (!isSupported(image)) {
+            return completedFuture(null);
+        }
+
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (TopicImage topic : image.topics().values()) {
+            boolean scheduled = unrecorded.contains(topic.id());
+            Map<String, Optional<String>> changes =
+                    changes(topic, lookup, scheduled, setting.getAsLong(), clock.epochMillis());
+            // A value that was stored during the lookup may rest on newer responses.
+            if (!changes.isEmpty()
+                    && latest.topic(topic.id())
+                            .map(HoldPolicy::storedText)
+                            .equals(Optional.of(HoldPolicy.storedText(topic)))) {
+                CompletableFuture<?> write =
+                        directory.configure(new AlterTopicConfigs(topic.name(), changes, false));
+                writes.add(scheduled ? write.thenRun(() -> unrecorded.remove(topic.id())) : write);
+            }
+        }
+        return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+    }
+
+    /**
+     * The changes of a topic's configs that are due. Pure.
+     *
+     * @param scheduled whether a scheduled job was seen that the topic does not record
+     */
+    static Map<String, Optional<String>> changes(
+            TopicImage topic, Lookup lookup, boolean scheduled, long setting, long nowMillis) {
+        HoldPolicy policy = HoldPolicy.of(topic, lookup.image(), setting);
+        // A standby follows the record of its source.
+        if (policy.millis() == LogHolds.OFF || topic.isReadOnly()) {
+            return Map.of();
+        }
+        List<Group> holders =
+                lookup.holdersOf(topic.id()).stream()
+                        .filter(group -> group.isCurrent() || policy.groups().contains(group.id()))
+                        .toList();
+        if (holders.stream().noneMatch(Group::isCurrent)
+                && (!holders.isEmpty() || policy.awaitsGroups(topic, lookup.image(), nowMillis))) {
+            return Map.of();
+        }
+
+        // In the original, a holder that no longer reads the topic has had its offsets deleted.
+        boolean unclaimed =
+                scheduled
+                        || (policy.stored().isPresent()
+                                && (policy.inherited() || policy.groups().isEmpty()));
+        if (holders.isEmpty() && !unclaimed && policy.stored().isEmpty()) {
+            return Map.of();
+        }
+        String value =
+                holders.isEmpty() && !unclaimed
+                        ? JobHolders.RELEASED
+                        : new JobHolders(
+                                        HoldPolicy.origin(topic, lookup.image()),
+                                        policy.millis(),
+                                        holders.stream().map(Group::id).toList())
+                                .format();
+        if (value.equals(HoldPolicy.storedText(topic))) {
+            return Map.of();
+        }
+
+        Map<String, Optional<String>> changes = new HashMap<>();
+        changes.put(TopicConfig.SHARE_RETENTION_HOLDERS.key(), Optional.of(value));
+        if (policy.inherited() && policy.millis() > setting) {
+            changes.put(
+                    TopicConfig.SHARE_RETENTION_HOLD_MS.key(),
+                    Optional.of(Long.toString(policy.millis())));
+        }
+        return changes;
+    }
+}

@@ -1,0 +1,200 @@
+package io.kq.broker.share;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.GroupConfigsImage;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.config.JobHolders;
+import io.kq.runtime.Bugs;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the coordinators which partitions the share groups with holds read. Those groups set a
+ * delivery delay, or a topic names them because they did. Any thread; never blocks.
+ */
+final class HoldingGroups {
+
+    /** How much is known of a group's partitions. */
+    enum Knowledge {
+        /** Its coordinator has responded. */
+        CURRENT,
+        /** It has not, but the topics name the group, or it responded earlier. */
+        RECORDED,
+        /** It has not, and the group may read any topic. */
+        NONE
+    }
+
+    /** One group. {@code starts} is its coordinator's last response. */
+    record Group(
+            String id,
+            boolean delays,
+            Knowledge knowledge,
+            Map<TopicIdPartition, ShareStart> starts,
+            Set<UUID> topics) {
+
+        Group(
+                String id,
+                boolean delays,
+                Knowledge knowledge,
+                Map<TopicIdPartition, ShareStart> starts) {
+            this(
+                    id,
+                    delays,
+                    knowledge,
+                    starts,
+                    starts.keySet().stream()
+                            .map(TopicIdPartition::topicId)
+                            .collect(Collectors.toSet()));
+        }
+
+        boolean isCurrent() {
+            return knowledge == Knowledge.CURRENT;
+        }
+
+        /** Whether it holds, or may hold, the jobs of a topic that names these holders. */
+        boolean holds(UUID topicId, List<String> named) {
+            if (named.contains(id)) {
+                return !isCurrent() || topics.contains(topicId);
+            }
+            return delays && (knowledge == Knowledge.NONE || topics.contains(topicId));
+        }
+    }
+
+    /** The responses are newer than the image, and cover every group that its topics name. */
+    record Lookup(MetadataImage image, List<Group> groups) {
+
+        List<Group> holdersOf(UUID topicId) {
+            List<String> named = image.topic(topicId).map(HoldingGroups::namedBy).orElse(List.of());
+            return groups.stream().filter(group -> group.holds(topicId, named)).toList();
+        }
+    }
+
+    private record Configured(GroupConfigsImage configs, List<String> ids) {}
+
+    private final Supplier<MetadataImage> metadata;
+    private final Function<String, GroupRules> rules;
+    private final QueueHolds.Directory directory;
+    private final Map<String, Map<TopicIdPartition, ShareStart>> responses =
+            new ConcurrentHashMap<>();
+    private volatile Configured configured = new Configured(GroupConfigsImage.EMPTY, List.of());
+
+    /** The latest lookup. Guarded by this. */
+    private CompletableFuture<Lookup> latest =
+            completedFuture(new Lookup(MetadataImage.EMPTY, List.of()));
+
+    /** Whether that still waits for the one before it. Guarded by this. */
+    private boolean queued;
+
+    HoldingGroups(
+            Supplier<MetadataImage> metadata,
+            Function<String, GroupRules> rules,
+            QueueHolds.Directory directory) {
+        this.metadata = metadata;
+        this.rules = rules;
+        this.directory = directory;
+    }
+
+    private static List<String> namedBy(TopicImage topic) {
+        return JobHolders.parse(HoldPolicy.storedText(topic))
+                .map(JobHolders::groups)
+                .orElse(List.of());
+    }
+
+    GroupRules rules(String groupId) {
+        return rules.apply(groupId);
+    }
+
+    /** The groups that set a delivery delay now. */
+    @SuppressWarnings("ReferenceEquality") // an image is replaced, never changed
+    List<String> delaying() {
+        GroupConfigsImage configs = metadata.get().groupConfigs();
+        Configured known = configured;
+        if (known.configs() != configs) {
+            known =
+                    new Configured(
+                            configs,
+                            configs.byGroup().keySet().stream()
+                                    .filter(id -> rules.apply(id).delays())
+                                    .toList());
+            configured = known;
+        }
+        return known.ids();
+    }
+
+    /** Includes every change before the call. All calls during one lookup share the next. */
+    CompletableFuture<Lookup> find() {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        CompletableFuture<Lookup> result = turn.thenCompose(ready -> lookUp());
+        CompletableFuture<?> previous;
+        synchronized (this) {
+            if (queued) {
+                return latest;
+            }
+            previous = latest;
+            latest = result;
+            queued = true;
+        }
+        var unused = previous.whenComplete((done, failure) -> turn.complete(null));
+        return result;
+    }
+
+    private CompletableFuture<Lookup> lookUp() {
+        synchronized (this) {
+            queued = false;
+        }
+        // In this order no group is missed, because its topics name it before its delay is removed.
+        Set<String> delaying = Set.copyOf(delaying());
+        MetadataImage image = metadata.get();
+        Set<String> named = new HashSet<>();
+        image.topics().values().forEach(topic -> named.addAll(namedBy(topic)));
+
+        Set<String> ids = new TreeSet<>(delaying);
+        ids.addAll(named);
+        responses.keySet().retainAll(ids);
+        boolean recording = image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+        List<CompletableFuture<Group>> all = new ArrayList<>();
+        for (String id : ids) {
+            boolean recorded = recording && (named.contains(id) || responses.containsKey(id));
+            all.add(ask(id, delaying.contains(id), recorded ? Knowledge.RECORDED : Knowledge.NONE));
+        }
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+                .thenApply(
+                        done ->
+                                new Lookup(
+                                        image, all.stream().map(CompletableFuture::join).toList()));
+    }
+
+    private CompletableFuture<Group> ask(String id, boolean delays, Knowledge onFailure) {
+        return completedFuture(id)
+                .thenCompose(directory::startsOf)
+                .handle(
+                        (starts, failure) -> {
+                            if (failure != null) {
+                                Bugs.reportIfBug(
+                                        "Failed to find the topics of a share group", failure);
+                                return new Group(
+                                        id,
+                                        delays,
+                                        onFailure,
+                                        responses.getOrDefault(id, Map.of()));
+                            }
+                            responses.put(id, starts);
+                            return new Group(id, delays, Knowledge.CURRENT, starts);
+                        });
+    }
+}

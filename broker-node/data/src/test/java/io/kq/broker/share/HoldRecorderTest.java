@@ -1,0 +1,103 @@
+package io.kq.broker.share;
+
+import static io.kq.broker.share.HoldingGroups.Knowledge.CURRENT;
+import static io.kq.broker.share.HoldingGroups.Knowledge.RECORDED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.share.HoldingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Knowledge;
+import io.kq.broker.share.HoldingGroups.Lookup;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.TopicImage;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.config.TopicConfig;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What a topic records about its holders. */
+class HoldRecorderTest {
+
+    private static final String HOLDERS = "share.retention.holders";
+    private static final String ORIGIN = "origin=00000000-0000-4000-0000-000000000001@0";
+    private static final long DAY = Duration.ofDays(1).toMillis();
+
+    private final HandMadeMetadata metadata = new HandMadeMetadata();
+
+    private TopicImage topic(String stored) {
+        metadata.topic("jobs", stored.isEmpty() ? Map.of() : Map.of(HOLDERS, stored), 1);
+        return metadata.image().topic("jobs").orElseThrow();
+    }
+
+    private static Group group(
+            String id, boolean delays, Knowledge knowledge, TopicImage... reads) {
+        Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
+        for (TopicImage topic : reads) {
+            starts.put(new TopicIdPartition(topic.id(), 0), new ShareStart(1, 0));
+        }
+        return new Group(id, delays, knowledge, starts);
+    }
+
+    private Map<String, Optional<String>> changes(
+            TopicImage topic, long nowMillis, Group... groups) {
+        return HoldRecorder.changes(
+                topic, new Lookup(metadata.image(), List.of(groups)), false, 500, nowMillis);
+    }
+
+    private static Map<String, Optional<String>> holders(String value) {
+        return Map.of(HOLDERS, Optional.of(value));
+    }
+
+    @Test
+    void recordsTheGroupsWithDelaysThatReadTheTopic() {
+        TopicImage topic = topic("");
+
+        assertThat(
+                        changes(
+                                topic,
+                                0,
+                                group("a,b=c", true, CURRENT, topic),
+                                group("elsewhere", true, CURRENT),
+                                group("plain", false, CURRENT, topic)))
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500,group=a%2Cb%3Dc"));
+    }
+
+    @Test
+    void keepsAGroupUntilItsCoordinatorConfirmsThatItLeftTheTopic() {
+        TopicImage topic = topic(ORIGIN + ",hold.ms=500,group=a");
+
+        assertThat(changes(topic, 0, group("a", false, CURRENT, topic))).isEmpty();
+        assertThat(changes(topic, 0, group("a", false, RECORDED))).isEmpty();
+        assertThat(changes(topic, 0, group("a", false, RECORDED), group("b", true, CURRENT, topic)))
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500,group=a,group=b"));
+        assertThat(changes(topic, 0, group("a", true, CURRENT))).isEqualTo(holders("none"));
+    }
+
+    @Test
+    void aCopyWaitsForItsGroupsAndKeepsTheLongerHoldOfItsOriginal() {
+        TopicImage copy = topic("origin=other@1,hold.ms=900,group=a");
+
+        assertThat(HoldPolicy.of(copy, metadata.image(), -1).millis()).isEqualTo(900);
+        assertThat(changes(copy, 6 * DAY, group("a", true, CURRENT))).isEmpty();
+        assertThat(changes(copy, 8 * DAY, group("a", true, CURRENT)))
+                .containsEntry(HOLDERS, Optional.of(ORIGIN + ",hold.ms=900"));
+        assertThat(changes(copy, 0, group("a", false, CURRENT, copy)))
+                .containsEntry(HOLDERS, Optional.of(ORIGIN + ",hold.ms=900,group=a"))
+                .containsEntry("share.retention.hold.ms", Optional.of("900"));
+    }
+
+    @Test
+    void aMalformedValueIsRejected() {
+        assertThatThrownBy(() -> TopicConfig.checkAll(Map.of(HOLDERS, "workers")))
+                .hasMessageContaining("set it to none");
+        assertThatThrownBy(
+                        () -> TopicConfig.checkAll(Map.of(HOLDERS, ORIGIN + ",hold.ms=1,group=%")))
+                .isInstanceOf(RejectedException.class);
+    }
+}
