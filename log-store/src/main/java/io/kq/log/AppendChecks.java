@@ -11,9 +11,11 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.BatchRewrite;
 import io.kq.protocol.record.BatchViolation;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
@@ -157,12 +159,16 @@ final class AppendChecks {
                 || !header.isPlaceholder()) {
             return batch;
         }
-        return BatchBytes.of(
+        ByteBuffer rest =
                 BatchFilter.placeholder(
                         endOffset,
                         header.lastOffset(),
                         header.leaderEpoch(),
-                        header.replacesMarker()));
+                        header.replacesMarker());
+        if (header.lacksTombstone()) {
+            BatchRewrite.setLacksTombstone(rest);
+        }
+        return BatchBytes.of(rest);
     }
 
     /** Refuses to move the start of a log that is not empty, or to move it backwards. */

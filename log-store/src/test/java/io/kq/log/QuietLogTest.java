@@ -7,6 +7,7 @@ import static io.kq.log.Compactions.segments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.compaction.CompactionPolicy;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -49,6 +50,25 @@ class QuietLogTest {
             assertThat(cleaned(log, NOW + LAG - 1)).hasSize(4);
             assertThat(cleaned(log, DUE)).containsExactly("b=1", "a");
             assertThat(log.append(KeyedBatches.of("c=1"), 1, DUE).baseOffset()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void onlyTheBatchesOfExpiredTombstonesLackThem() {
+        try (TestStore test = new TestStore(directory)) {
+            PartitionLog log = test.open();
+            for (String records : List.of("a=1", "a", "b=1", "b=2,c", "d=1", "d=2")) {
+                log.append(KeyedBatches.of(records.split(",", -1)), 1, NOW);
+            }
+            cleaned(log, DUE);
+
+            assertThat(cleaned(log, DUE + RETENTION)).containsExactly("b=2", "d=2");
+            assertThat(KeyedBatches.all(log))
+                    .map(batch -> RecordBatchHeader.read(batch, 0))
+                    .map(batch -> batch.baseOffset() + (batch.lacksTombstone() ? " lacks" : ""))
+                    .containsExactly("0 lacks", "2", "3 lacks", "5", "6");
+            assertThat(log.findByTimestamp(0, log.logEndOffset()))
+                    .hasValue(new PartitionLog.TimestampAndOffset(NOW, 3));
         }
     }
 

@@ -27,8 +27,8 @@ public sealed interface BatchVerdict {
             implements BatchVerdict {}
 
     /** No record stays, but what it tells of its producer does. */
-    record Empties(int removedCount) implements BatchVerdict {}
+    record Empties(int removedCount, boolean lacksTombstone) implements BatchVerdict {}
 
     /** Nothing of it stays but its offsets. */
-    record Goes(int removedCount) implements BatchVerdict {}
+    record Goes(int removedCount, boolean lacksTombstone) implements BatchVerdict {}
 }

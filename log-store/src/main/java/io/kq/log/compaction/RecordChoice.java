@@ -15,7 +15,8 @@ import java.util.function.LongPredicate;
  *
  * <ul>
  *   <li>the last one of each key, and all that come after the range whose keys are known;
- *   <li>a tombstone until its delete horizon, which the first pass that meets it sets (KIP-534);
+ *   <li>a tombstone until its delete horizon, which the first pass that meets it sets (KIP-534).
+ *       Its batch then says that it lacks one, for replicas that have yet to copy it;
  *   <li>all that have no key: nothing can take their place.
  * </ul>
  *
@@ -31,6 +32,7 @@ public final class RecordChoice {
     public static final int PLAIN_BYTES_MAX = 64 << 20;
 
     private final KeyOffsets keys;
+    private final long fromOffset;
     private final long toOffset;
     private final LongPredicate remembered;
     private final long nowMillis;
@@ -45,6 +47,7 @@ public final class RecordChoice {
      * For one pass.
      *
      * @param keys last offsets of the keys of the records before {@code toOffset}
+     * @param fromOffset earlier passes have covered the records before it
      * @param toOffset records from here on stay as they are; it can be inside a batch
      * @param remembered by the base offset of a batch: whether its producer may repeat it
      * @param nowMillis wall clock
@@ -53,12 +56,14 @@ public final class RecordChoice {
      */
     public RecordChoice(
             KeyOffsets keys,
+            long fromOffset,
             long toOffset,
             LongPredicate remembered,
             long nowMillis,
             long deleteRetentionMillis,
             boolean keepsTombstones) {
         this.keys = keys;
+        this.fromOffset = fromOffset;
         this.toOffset = toOffset;
         this.remembered = remembered;
         this.nowMillis = nowMillis;
@@ -78,7 +83,7 @@ public final class RecordChoice {
         }
         OptionalLong horizon = header.deleteHorizonMillis();
         if (horizon.isPresent() && nowMillis >= horizon.getAsLong()) {
-            return new Goes(header.recordCount());
+            return new Goes(header.recordCount(), /* lacksTombstone= */ false);
         }
         tombstonesDueMillis =
                 Math.min(tombstonesDueMillis, horizon.orElseGet(this::horizonFromNow));
@@ -103,16 +108,29 @@ public final class RecordChoice {
         BitSet retained = new BitSet();
         int count = 0;
         boolean hasTombstone = false;
-        while (records.advance()) {
-            if (stays(records, whole ? horizon : OptionalLong.empty())) {
-                retained.set(count);
-                hasTombstone |= whole && records.hasKey() && !records.hasValue();
+        boolean expires = tombstonesExpire(header);
+        boolean expired = false;
+        for (; records.advance(); count++) {
+            if (isSuperseded(records)) {
+                continue;
             }
-            count++;
+            boolean tombstone = records.hasKey() && !records.hasValue();
+            if (tombstone && expires) {
+                expired = true;
+            } else {
+                retained.set(count);
+                hasTombstone |= whole && tombstone;
+            }
         }
         int removed = count - retained.cardinality();
         if (retained.isEmpty()) {
-            return withoutRecords(header, removed);
+            return withoutRecords(header, removed, expired || header.lacksTombstone());
+        }
+        if (expired) {
+            return new Shrinks(
+                    retained,
+                    OptionalLong.of(RecordBatchHeader.REMOVED_TOMBSTONE_HORIZON),
+                    removed);
         }
         OptionalLong set =
                 hasTombstone && horizon.isEmpty()
@@ -130,18 +148,22 @@ public final class RecordChoice {
         return tombstonesDueMillis;
     }
 
-    private boolean stays(RecordReader record, OptionalLong horizon) {
+    private boolean isSuperseded(RecordReader record) {
         if (!record.hasKey()) {
-            return true;
-        }
-        digest.of(record);
-        if (keys.lastOffset(digest) > record.offset()) {
             return false;
         }
-        return record.hasValue()
-                || keepsTombstones
-                || horizon.isEmpty()
-                || nowMillis < horizon.getAsLong();
+        digest.of(record);
+        return keys.lastOffset(digest) > record.offset();
+    }
+
+    /**
+     * A batch can arrive with another replica's horizon. Its keys' values must go in an earlier
+     * pass, or a replica that starts to copy during this one could get them without the tombstones.
+     */
+    private boolean tombstonesExpire(RecordBatchHeader header) {
+        return !keepsTombstones
+                && header.nextOffset() <= fromOffset
+                && nowMillis >= header.deleteHorizonMillis().orElse(Long.MAX_VALUE);
     }
 
     private long horizonFromNow() {
@@ -149,10 +171,10 @@ public final class RecordChoice {
         return horizon < nowMillis ? Long.MAX_VALUE : horizon;
     }
 
-    BatchVerdict withoutRecords(RecordBatchHeader header, int removed) {
+    BatchVerdict withoutRecords(RecordBatchHeader header, int removed, boolean lacksTombstone) {
         if (!header.isIdempotent() || !remembered.test(header.baseOffset())) {
-            return new Goes(removed);
+            return new Goes(removed, lacksTombstone);
         }
-        return header.recordCount() == 0 ? new Stays() : new Empties(removed);
+        return header.recordCount() == 0 ? new Stays() : new Empties(removed, lacksTombstone);
     }
 }

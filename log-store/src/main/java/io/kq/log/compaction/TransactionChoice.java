@@ -76,7 +76,8 @@ public final class TransactionChoice {
         }
         BatchVerdict verdict =
                 aborted.contains(header)
-                        ? records.withoutRecords(header, header.recordCount())
+                        ? records.withoutRecords(
+                                header, header.recordCount(), /* lacksTombstone= */ false)
                         : reader.map(records::judge).orElseGet(Stays::new);
         if (header.isTransactional() && !(verdict instanceof Goes)) {
             open.add(header.producerId());

@@ -30,7 +30,7 @@ class RecordChoiceTest {
     private final KeyDigest digest = new KeyDigest();
 
     private RecordChoice choice(Long... remembered) {
-        return new RecordChoice(keys, END, Set.of(remembered)::contains, NOW, HOUR, false);
+        return new RecordChoice(keys, END, END, Set.of(remembered)::contains, NOW, HOUR, false);
     }
 
     private void last(String key, long offset) {
@@ -90,21 +90,22 @@ class RecordChoiceTest {
     @Test
     void batchOfWhichNothingStaysGoes() {
         last("a", 500);
-        assertThat(judge(choice(), batch("a", "a"))).isEqualTo(new Goes(2));
+        assertThat(judge(choice(), batch("a", "a"))).isEqualTo(new Goes(2, false));
     }
 
     @Test
     void batchThatItsProducerMayRepeatIsEmptied() {
         last("a", 500);
-        assertThat(judge(choice(10L), batch("a", "a"))).isEqualTo(new Empties(2));
+        assertThat(judge(choice(10L), batch("a", "a"))).isEqualTo(new Empties(2, false));
         ByteBuffer emptied = BatchFilter.emptied(RecordBatchHeader.read(batch("a", "a"), 0));
         assertThat(judge(choice(10L), emptied)).isEqualTo(new Stays());
-        assertThat(judge(choice(11L), emptied)).isEqualTo(new Goes(0));
+        assertThat(judge(choice(11L), emptied)).isEqualTo(new Goes(0, false));
     }
 
     @Test
     void placeholderGoesIntoTheNextOne() {
-        assertThat(judge(choice(10L), BatchFilter.placeholder(10, 20, 3))).isEqualTo(new Goes(0));
+        assertThat(judge(choice(10L), BatchFilter.placeholder(10, 20, 3)))
+                .isEqualTo(new Goes(0, false));
     }
 
     @Test
@@ -127,8 +128,33 @@ class RecordChoiceTest {
                     .isEqualTo(
                             horizon > NOW
                                     ? new Stays()
-                                    : new Shrinks(bits(1), OptionalLong.empty(), 1));
+                                    : new Shrinks(bits(1), OptionalLong.of(0), 1));
         }
+    }
+
+    @Test
+    void batchOfAnExpiredTombstoneSaysSoForGood() {
+        ByteBuffer due = withHorizon(NOW, "a-");
+        assertThat(judge(choice(), due)).isEqualTo(new Goes(1, true));
+        assertThat(judge(choice(10L), due)).isEqualTo(new Empties(1, true));
+
+        last("b", 500);
+        assertThat(judge(choice(), withHorizon(0, "b"))).isEqualTo(new Goes(1, true));
+        last("a", 500);
+        assertThat(judge(choice(), due)).as("superseded").isEqualTo(new Goes(1, false));
+    }
+
+    @Test
+    void tombstoneWithACopiedHorizonOutlastsThePassThatRemovesItsValues() {
+        RecordChoice first = new RecordChoice(keys, 0, END, offset -> false, NOW, HOUR, false);
+
+        assertThat(judge(first, withHorizon(NOW - 1, "a-"))).isEqualTo(new Stays());
+        assertThat(first.tombstonesDueMillis()).isEqualTo(NOW - 1);
+    }
+
+    private static ByteBuffer withHorizon(long horizon, String key) {
+        return BatchFilter.retain(
+                RecordReader.open(batch(key), BOUND), bits(0), OptionalLong.of(horizon));
     }
 
     @Test
@@ -141,7 +167,7 @@ class RecordChoiceTest {
     @Test
     void horizonThatNeverComesDoesNotOverflow() {
         RecordChoice never =
-                new RecordChoice(keys, END, offset -> false, NOW, Long.MAX_VALUE, false);
+                new RecordChoice(keys, END, END, offset -> false, NOW, Long.MAX_VALUE, false);
         assertThat(judge(never, batch("b-")))
                 .isEqualTo(new Shrinks(bits(0), OptionalLong.of(Long.MAX_VALUE), 0));
     }

@@ -1,9 +1,10 @@
 package io.kq.protocol.record;
 
+import io.kq.runtime.Invariant;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** The changes that a leader makes to a producer's batch before it stores it. Pure. */
+/** The changes that a broker makes to a batch before it stores it. */
 public final class BatchRewrite {
 
     private BatchRewrite() {}
@@ -46,6 +47,19 @@ public final class BatchRewrite {
         }
         parts[0].putInt(RecordBatchHeader.CRC_POSITION, (int) crc.getValue());
         return BatchBytes.owning(parts);
+    }
+
+    /** Changes a batch without records so that it {@link RecordBatchHeader#lacksTombstone}. */
+    public static void setLacksTombstone(ByteBuffer batch) {
+        RecordBatchHeader header = RecordBatchHeader.read(batch, 0);
+        Invariant.check(header.recordCount() == 0, "%s has records", header);
+        batch.putShort(
+                RecordBatchHeader.ATTRIBUTES_POSITION,
+                RecordBatchHeader.withDeleteHorizon(header.attributes()));
+        batch.putLong(
+                RecordBatchHeader.BASE_TIMESTAMP_POSITION,
+                RecordBatchHeader.REMOVED_TOMBSTONE_HORIZON);
+        RecordBatchBuilder.writeCrc(batch);
     }
 
     /** A copy of well-formed, uncompressed records, with offset deltas that count from 0. */

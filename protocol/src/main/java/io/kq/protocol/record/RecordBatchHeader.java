@@ -48,6 +48,9 @@ public record RecordBatchHeader(
     /** The producer epoch of a placeholder for records that were lost before their upload. */
     static final short LOST_RECORDS_EPOCH = -3;
 
+    /** The delete horizon of a batch that {@linkplain #lacksTombstone lacks a tombstone}. */
+    public static final long REMOVED_TOMBSTONE_HORIZON = 0;
+
     public static final int BASE_OFFSET_POSITION = 0;
     public static final int LENGTH_POSITION = 8;
     public static final int LEADER_EPOCH_POSITION = 12;
@@ -134,6 +137,15 @@ public record RecordBatchHeader(
     /** Whether it is a placeholder, and one of its offsets was a transaction marker. */
     public boolean replacesMarker() {
         return isPlaceholder() && producerEpoch == REMOVED_MARKER_EPOCH;
+    }
+
+    /**
+     * Whether a tombstone at one of its offsets has expired. It has no tombstones left, so its
+     * delete horizon is free to say that, in a way that every reader of the format accepts.
+     */
+    public boolean lacksTombstone() {
+        return (attributes & DELETE_HORIZON_MASK) != 0
+                && baseTimestamp == REMOVED_TOMBSTONE_HORIZON;
     }
 
     /** Whether it is a placeholder in a remote tier that no reader may pass unawares. */

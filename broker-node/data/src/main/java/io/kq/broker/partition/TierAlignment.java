@@ -3,6 +3,7 @@ package io.kq.broker.partition;
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.role.TierMatch;
 import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.MissedTombstones;
 import io.kq.broker.partition.follower.PartitionFollower;
 import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
@@ -42,6 +43,7 @@ final class TierAlignment {
     private final PartitionTier tier;
     private final EventLoop loop;
     private final Consumer<PartitionLog> onRestarted;
+    private final MissedTombstones missedTombstones = new MissedTombstones();
 
     /** The partition's newest leader epoch. */
     private int leaderEpoch = -1;
@@ -289,6 +291,16 @@ final class TierAlignment {
 
         private void write(List<BatchBytes> batches, long nowMillis, CompletableFuture<Void> done) {
             try {
+                if (missedTombstones.existIn(batches, Long.MAX_VALUE, log, epoch)) {
+                    LOG.warn(
+                            "The backup no longer has a tombstone that this replica lacks,"
+                                    + " downloading it from its start partition={} logEndOffset={}",
+                            name,
+                            log.logEndOffset());
+                    unfit = true;
+                    loop.submit(() -> checkAgain(epoch));
+                    return;
+                }
                 log.appendAsFollower(batches, nowMillis);
                 log.deleteRecords(backup.startOffset());
                 if (log.logEndOffset() >= backup.endOffset()) {

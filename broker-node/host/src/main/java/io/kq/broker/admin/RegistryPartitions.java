@@ -71,7 +71,12 @@ record RegistryPartitions(PartitionRegistry registry) implements HostedPartition
             }
             ByteBuffer header = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
             slice.read(0, header);
-            return OptionalLong.of(RecordBatchHeader.read(header, 0).baseTimestamp());
+            RecordBatchHeader batch = RecordBatchHeader.read(header, 0);
+            // A delete horizon takes the place of the first timestamp.
+            return OptionalLong.of(
+                    batch.deleteHorizonMillis().isPresent()
+                            ? batch.maxTimestamp()
+                            : batch.baseTimestamp());
         } catch (IOException | RejectedException gone) {
             return OptionalLong.empty();
         }

@@ -5,6 +5,7 @@ import io.kq.log.io.SegmentFile;
 import io.kq.log.layout.SegmentName;
 import io.kq.log.segment.Segment;
 import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.BatchRewrite;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,6 +44,9 @@ final class CleanedFile {
     private int goneEpoch;
     private boolean goneHasMarker;
 
+    /** The last offset of the last of them that lacks a tombstone; -1: none does. */
+    private long goneTombstoneLast = -1;
+
     private CleanedFile(CompactedLog log, SegmentFile file, LogFile open) {
         this.log = log;
         this.file = file;
@@ -71,7 +75,7 @@ final class CleanedFile {
     }
 
     /** Leaves out a batch. */
-    void drop(RecordBatchHeader header) {
+    void drop(RecordBatchHeader header, boolean lacksTombstone) {
         boolean joins =
                 goneFrom >= 0
                         && header.leaderEpoch() == goneEpoch
@@ -84,13 +88,25 @@ final class CleanedFile {
         }
         goneHasMarker |= header.isControl() || header.replacesMarker();
         goneLast = header.lastOffset();
+        if (lacksTombstone) {
+            goneTombstoneLast = goneLast;
+        }
     }
 
+    /** It splits after the last tombstone: a replica that ends there need not be copied again. */
     private void closeGap() {
-        if (goneFrom >= 0) {
-            write(BatchFilter.placeholder(goneFrom, goneLast, goneEpoch, goneHasMarker));
-            goneFrom = -1;
+        if (goneTombstoneLast >= 0) {
+            ByteBuffer first =
+                    BatchFilter.placeholder(goneFrom, goneTombstoneLast, goneEpoch, goneHasMarker);
+            BatchRewrite.setLacksTombstone(first);
+            write(first);
+            goneFrom = goneTombstoneLast + 1;
+            goneTombstoneLast = -1;
         }
+        if (goneFrom >= 0 && goneFrom <= goneLast) {
+            write(BatchFilter.placeholder(goneFrom, goneLast, goneEpoch, goneHasMarker));
+        }
+        goneFrom = -1;
     }
 
     private void write(ByteBuffer batch) {

@@ -60,6 +60,7 @@ public final class CompactionPass {
             RecordChoice choice =
                     new RecordChoice(
                             keys.offsets(),
+                            range.fromOffset(),
                             keys.toOffset(),
                             log.rememberedBatches(endOf(sources)),
                             nowMillis,

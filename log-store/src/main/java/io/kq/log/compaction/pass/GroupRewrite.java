@@ -12,6 +12,7 @@ import io.kq.log.segment.Segment;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.BatchRewrite;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Invariant;
@@ -20,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Makes one segment of neighbouring ones, without the records that go. */
 final class GroupRewrite {
@@ -142,34 +142,34 @@ final class GroupRewrite {
 
     private boolean rewrite(RecordBatchHeader header, ByteBuffer bytes, CleanedFile file) {
         long before = file.sizeBytes();
-        withRecords(header, bytes, records -> judged(header, bytes, records))
-                .ifPresentOrElse(file::keep, () -> file.drop(header));
+        Judged judged = withRecords(header, bytes, records -> judged(header, bytes, records));
+        removedCount += judged.verdict().removedCount();
+        if (judged.verdict() instanceof Goes goes) {
+            file.drop(header, goes.lacksTombstone());
+        } else {
+            file.keep(judged.kept());
+        }
         throttle.took(file.sizeBytes() - before);
         return true;
     }
 
-    /** What stays of the batch. */
-    private Optional<ByteBuffer> judged(
+    /** A verdict, and what stays of the batch unless it goes. */
+    private record Judged(BatchVerdict verdict, ByteBuffer kept) {}
+
+    private Judged judged(
             RecordBatchHeader header, ByteBuffer bytes, Optional<RecordReader> records) {
         BatchVerdict verdict = choice.judge(header, records);
-        removedCount += verdict.removedCount();
-        return Optional.ofNullable(kept(verdict, header, bytes, records.orElse(null)));
-    }
-
-    private static @Nullable ByteBuffer kept(
-            BatchVerdict verdict,
-            RecordBatchHeader header,
-            ByteBuffer bytes,
-            @Nullable RecordReader records) {
-        if (verdict instanceof Goes) {
-            return null;
+        ByteBuffer kept = bytes;
+        if (verdict instanceof Empties empties) {
+            kept = BatchFilter.emptied(header);
+            if (empties.lacksTombstone()) {
+                BatchRewrite.setLacksTombstone(kept);
+            }
+        } else if (verdict instanceof Shrinks shrinks && records.isPresent()) {
+            kept =
+                    BatchFilter.retain(
+                            records.get(), shrinks.retained(), shrinks.deleteHorizonMillis());
         }
-        if (verdict instanceof Empties) {
-            return BatchFilter.emptied(header);
-        }
-        if (verdict instanceof Shrinks shrinks && records != null) {
-            return BatchFilter.retain(records, shrinks.retained(), shrinks.deleteHorizonMillis());
-        }
-        return bytes;
+        return new Judged(verdict, kept);
     }
 }

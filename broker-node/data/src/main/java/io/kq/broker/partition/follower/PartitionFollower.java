@@ -84,6 +84,8 @@ public final class PartitionFollower implements Follower {
     /** Set from the deletion of the log until its replacement is open. */
     private volatile @Nullable Runnable unfinishedRestart;
 
+    private final MissedTombstones missedTombstones = new MissedTombstones();
+
     private volatile FollowerConsumers consumers = FollowerConsumers.NONE;
 
     /**
@@ -224,7 +226,11 @@ public final class PartitionFollower implements Follower {
                     new Pushed(generation, leaderEpoch, base, highWatermark, logStartOffset, spans),
                     effects);
             if (effects.removeIf(effect -> effect instanceof Take)) {
-                takeLocked(batches, leaderEpoch, logStartOffset, effects);
+                if (hasMissedTombstone(batches, leaderEpoch, highWatermark)) {
+                    stepLocked(new FollowerInput.MissedRemoval(logStartOffset), effects);
+                } else {
+                    takeLocked(batches, leaderEpoch, logStartOffset, effects);
+                }
             }
         } finally {
             lock.unlock();
@@ -232,7 +238,7 @@ public final class PartitionFollower implements Follower {
         consumers.refresh();
         for (FollowerEffect effect : effects) {
             if (effect instanceof RestartInBatch restart) {
-                restartIn(batches.get(0), restart.startOffset());
+                restartIn(batches.get(0), restart.startOffset(), leaderEpoch);
             } else {
                 run(effect);
             }
@@ -240,11 +246,26 @@ public final class PartitionFollower implements Follower {
         makeDurable();
     }
 
+    private boolean hasMissedTombstone(
+            List<BatchBytes> batches, int leaderEpoch, long highWatermark) {
+        // A mirror also appends batches that its source has compacted, and the ISR must take those.
+        long endOffset = log.mirror().isPresent() ? highWatermark : Long.MAX_VALUE;
+        if (!missedTombstones.existIn(batches, endOffset, log, leaderEpoch)) {
+            return false;
+        }
+        LOG.warn(
+                "The leader has removed a tombstone that this replica lacks, copying the log again"
+                        + " partition={} logEndOffset={}",
+                partition,
+                log.logEndOffset());
+        return true;
+    }
+
     /**
      * Batches are replicated whole. After a crash between these steps the log starts too early,
      * which keeps the replica out of the ISR until it has followed the leader's log start (R18).
      */
-    private void restartIn(BatchBytes pushed, long startOffset) {
+    private void restartIn(BatchBytes pushed, long startOffset, int leaderEpoch) {
         // The pushed bytes are valid only during the call.
         BatchBytes batch = BatchBytes.of(pushed.toContiguous());
         replace(
@@ -252,6 +273,7 @@ public final class PartitionFollower implements Follower {
                 batch.header().baseOffset(),
                 restart -> {
                     restart.run();
+                    missedTombstones.onRestarted(leaderEpoch);
                     log.appendAsFollower(List.of(batch), clock.epochMillis());
                     log.deleteRecords(startOffset);
                 });

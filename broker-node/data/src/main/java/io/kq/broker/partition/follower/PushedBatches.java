@@ -42,7 +42,7 @@ final class PushedBatches {
             return new FollowerInput.StorageHealth(true);
         }
         return code == ErrorCode.INVALID_TXN_STATE
-                ? new FollowerInput.MissedMarker(leaderLogStart)
+                ? new FollowerInput.MissedRemoval(leaderLogStart)
                 : new FollowerInput.PushRefused();
     }
 

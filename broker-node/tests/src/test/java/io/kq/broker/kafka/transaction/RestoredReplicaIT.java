@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -27,11 +28,14 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A follower returns on a volume snapshot from the middle of a transaction. */
+/** A replica returns on a volume snapshot that lacks what compaction has removed since. */
 @Tag("slow")
 class RestoredReplicaIT {
 
@@ -62,7 +66,12 @@ class RestoredReplicaIT {
                 producer.commitTransaction();
             }
             compactAtOnce(admin);
-            eventually("the leader has removed the abort marker", this::isMarkerRemoved);
+            eventually(
+                    "the leader has removed the abort marker",
+                    () ->
+                            anyFileFromOffset0(
+                                    directory.resolve("node-0"),
+                                    file -> RecordBatchHeader.read(file, 0).replacesMarker()));
 
             cluster.stopNode(1);
             Files.move(volume, directory.resolve("lost"));
@@ -71,6 +80,61 @@ class RestoredReplicaIT {
             moveToNode1(admin);
 
             assertThat(clients.readCommitted(TOPIC)).containsExactly("committed");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeletedKeyStaysDeletedAlthoughCompactionHasRemovedItsTombstone(boolean fromBackup)
+            throws Exception {
+        Path volume = directory.resolve("node-1");
+        Path snapshot = directory.resolve("snapshot");
+        Path store = Files.createDirectories(directory.resolve("store"));
+        try (KafkaCluster cluster =
+                        KafkaCluster.start(
+                                directory,
+                                2,
+                                "log.cleaner.backoff.ms=100",
+                                "remote.storage.url=" + store.toUri(),
+                                "remote.backup.enable=" + fromBackup,
+                                "remote.upload.interval=100ms",
+                                "remote.backup.interval=500ms");
+                Admin admin = cluster.admin()) {
+            eventually(
+                    "both brokers are up", () -> admin.describeCluster().nodes().get().size() == 2);
+            List<Integer> replicas = fromBackup ? List.of(1) : List.of(0, 1);
+            NewTopic topic = new NewTopic(TOPIC, Map.of(0, replicas, 1, replicas));
+            admin.createTopics(List.of(topic.configs(COMPACTED))).all().get();
+            send(cluster, "deleted", "deleted");
+            cluster.stopNode(1);
+            copy(volume, snapshot);
+            cluster.startNode(1);
+            send(cluster, "deleted", null);
+            send(cluster, "kept", "kept");
+            compactAtOnce(admin);
+            eventually(
+                    "the value and its tombstone are gone",
+                    () ->
+                            anyFileFromOffset0(
+                                    fromBackup ? store : directory.resolve("node-0"),
+                                    RestoredReplicaIT::hasOnlyTheKeptKey));
+
+            cluster.stopNode(1);
+            Files.move(volume, directory.resolve("lost"));
+            Files.move(snapshot, volume);
+            cluster.startNode(1);
+            moveToNode1(admin);
+
+            assertThat(new TransactionalClients(cluster).readCommitted(TOPIC))
+                    .containsExactly("kept");
+        }
+    }
+
+    private static void send(KafkaCluster cluster, String key, @Nullable String value)
+            throws Exception {
+        try (var producer = cluster.producer(Map.of("enable.idempotence", false))) {
+            byte[] bytes = value == null ? null : value.getBytes(UTF_8);
+            producer.send(new ProducerRecord<>(TOPIC, 0, key.getBytes(UTF_8), bytes)).get();
         }
     }
 
@@ -102,15 +166,22 @@ class RestoredReplicaIT {
                 .get();
     }
 
-    /** Reads the first batch of the leader's rewritten segment. */
-    private boolean isMarkerRemoved() throws IOException {
-        try (Stream<Path> files = Files.walk(directory.resolve("node-0"))) {
-            Optional<Path> segment =
-                    files.filter(file -> file.getFileName().toString().matches("0+\\.\\d+\\.log"))
-                            .findAny();
-            return segment.isPresent()
-                    && RecordBatchHeader.read(ByteBuffer.wrap(Files.readAllBytes(segment.get())), 0)
-                            .replacesMarker();
+    private static boolean hasOnlyTheKeptKey(ByteBuffer file) {
+        String text = UTF_8.decode(file).toString();
+        return text.contains("kept") && !text.contains("deleted");
+    }
+
+    /** Tests each rewritten segment or uploaded object that starts there. */
+    private static boolean anyFileFromOffset0(Path root, Predicate<ByteBuffer> wanted)
+            throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.toList()) {
+                if (file.getFileName().toString().matches("0+(\\.\\d+\\.log|-.*\\.batches)")
+                        && wanted.test(ByteBuffer.wrap(Files.readAllBytes(file)))) {
+                    return true;
+                }
+            }
+            return false;
         } catch (NoSuchFileException | UncheckedIOException replacedMeanwhile) {
             return false;
         }

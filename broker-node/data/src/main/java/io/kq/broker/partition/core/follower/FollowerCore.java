@@ -19,7 +19,7 @@ import io.kq.broker.partition.core.follower.FollowerInput.FlushChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LeaderChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LogChanged;
 import io.kq.broker.partition.core.follower.FollowerInput.LogStartRequired;
-import io.kq.broker.partition.core.follower.FollowerInput.MissedMarker;
+import io.kq.broker.partition.core.follower.FollowerInput.MissedRemoval;
 import io.kq.broker.partition.core.follower.FollowerInput.PushRefused;
 import io.kq.broker.partition.core.follower.FollowerInput.Pushed;
 import io.kq.broker.partition.core.follower.FollowerInput.StartAdvanced;
@@ -119,7 +119,7 @@ public final class FollowerCore {
         if (input instanceof PushRefused) {
             return state.isSubscribed() ? givenUp(state, nowNanos) : nothing(state);
         }
-        if (input instanceof MissedMarker missed) {
+        if (input instanceof MissedRemoval missed) {
             return state.isSubscribed()
                     ? restarting(state, missed.leaderLogStart())
                     : nothing(state);

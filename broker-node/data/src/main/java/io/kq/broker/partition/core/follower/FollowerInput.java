@@ -68,11 +68,12 @@ public sealed interface FollowerInput {
     record PushRefused() implements FollowerInput {}
 
     /**
-     * Compaction has removed a marker that this log may need, so it has to be copied again.
+     * Compaction has removed a marker or tombstone that this log may need, so it has to be copied
+     * again.
      *
      * @param leaderLogStart first offset that the leader still has
      */
-    record MissedMarker(long leaderLogStart) implements FollowerInput {}
+    record MissedRemoval(long leaderLogStart) implements FollowerInput {}
 
     /** The log is on the disk up to {@code endOffset}. */
     record BecameDurable(long endOffset) implements FollowerInput {}
