@@ -20,7 +20,10 @@ import io.kq.kafka.shaded.common.message.MetadataResponseData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.runtime.FreePorts;
 import java.io.EOFException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -88,6 +91,20 @@ class KafkaPortIT {
             } finally {
                 grpc.shutdownNow();
             }
+        }
+    }
+
+    /** kafka-go sends nothing until its first write. */
+    @Test
+    void connectionThatIsSilentBeyondGrpcsHandshakeTimeoutIsServed() throws IOException {
+        try (RawKafkaClient silent = cluster.connect();
+                Socket unfinishedGrpc =
+                        new Socket(InetAddress.getLoopbackAddress(), cluster.port(0))) {
+            unfinishedGrpc.setSoTimeout(60_000);
+            unfinishedGrpc.getOutputStream().write('P');
+            unfinishedGrpc.getInputStream().readAllBytes();
+
+            assertServesKafka(silent, 0);
         }
     }
 

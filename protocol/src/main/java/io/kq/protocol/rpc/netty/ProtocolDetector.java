@@ -11,16 +11,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Suspends gRPC's negotiation of a connection until the client's first byte tells which protocol it
- * speaks. gRPC's handshake timeout closes a connection that stays silent.
+ * speaks. A gRPC client speaks at once, so a connection that stays silent goes to the other
+ * protocol before gRPC's handshake timeout would close it.
  *
  * <p>The negotiation is driven by events, so it is suspended by holding one back: the event that
  * starts it, or with TLS the end of the handshake. gRPC so sets up TLS as it always does, but never
  * sees that a client of the other protocol has offered no ALPN.
  */
 final class ProtocolDetector extends ChannelInboundHandlerAdapter {
+
+    /** Below the servers' handshake timeout. */
+    private static final int SILENCE_SECONDS_MAX = 9;
 
     private final OtherProtocol other;
     private final ChannelHandler negotiation;
@@ -59,6 +66,35 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
     private final class FirstByte extends ChannelInboundHandlerAdapter {
 
         private final List<Object> heldEvents = new ArrayList<>(1);
+        private @Nullable Future<?> silenceTimer;
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext ctx) {
+            silenceTimer =
+                    ctx.executor()
+                            .schedule(() -> onSilence(ctx), SILENCE_SECONDS_MAX, TimeUnit.SECONDS);
+        }
+
+        @Override
+        public void handlerRemoved(ChannelHandlerContext ctx) {
+            if (silenceTimer != null) {
+                silenceTimer.cancel(false);
+            }
+        }
+
+        private void onSilence(ChannelHandlerContext ctx) {
+            boolean isTlsPending = tls && heldEvents.isEmpty();
+            if (!isTlsPending && ctx.channel().isActive()) {
+                handOver(ctx);
+                ctx.pipeline().remove(this);
+            }
+        }
+
+        private void handOver(ChannelHandlerContext ctx) {
+            releaseFromGrpc.run();
+            removeGrpc(ctx.pipeline());
+            other.adopt(ctx.channel());
+        }
 
         @Override
         public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
@@ -77,9 +113,7 @@ final class ProtocolDetector extends ChannelInboundHandlerAdapter {
                 return;
             }
             if (other.claims(bytes.getByte(bytes.readerIndex()))) {
-                releaseFromGrpc.run();
-                removeGrpc(ctx.pipeline());
-                other.adopt(ctx.channel());
+                handOver(ctx);
             } else {
                 heldEvents.forEach(ctx::fireUserEventTriggered);
             }
