@@ -193,7 +193,7 @@ final class GroupMetrics {
                 continue;
             }
             long committed = one.getValue().offset();
-            long offset = committed < 0 ? partitions.logStartOffset(partition) : committed;
+            long offset = Math.max(committed, partitions.logStartOffset(partition));
             Supplier<GroupLag> its =
                     () -> byTopic.computeIfAbsent(topic.name(), n -> new GroupLag(id, n));
             OptionalLong end = ends.computeIfAbsent(partition, partitions::readableEnd);

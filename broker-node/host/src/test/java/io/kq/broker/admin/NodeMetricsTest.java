@@ -110,6 +110,16 @@ class NodeMetricsTest {
     }
 
     @Test
+    void deletedRecordsAreNoLag() {
+        SampleNode belowTheLogStart = new SampleNode(SampleNode.ID).committing(0);
+
+        assertThat(
+                        ExpositionText.parse(new NodeMetrics(belowTheLogStart.sources(), 10).text())
+                                .samples())
+                .containsEntry("kq_group_lag_records{group=\"g\",topic=\"t\"}", 8.0);
+    }
+
+    @Test
     void classicGroupHasLagAndCountsAsReconcilingWhileItRebalances() {
         ClassicGroup.Status rebalancing =
                 new ClassicGroup.Status(
