@@ -34,7 +34,7 @@ public final class GroupLimits {
     private static final int MEMBER_ID_CHARS_MAX = 512;
 
     private static final int METADATA_BYTES_MAX = 4096;
-    private static final int PATTERN_CHARS_MAX = 1000;
+    private static final int PATTERN_CHARS_MAX = 10_000;
     private static final int REPETITIONS_MAX = 1000;
     private static final int PATTERN_ELEMENTS_MAX = 4000;
     private static final int PATTERN_WIDTH_MAX = 300;

@@ -29,6 +29,13 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
     /** Results are capped here, so that no product overflows. */
     private static final long CAP = Integer.MAX_VALUE;
 
+    /** RE2/J recurses for each level. */
+    private static final int NESTING_MAX = 500;
+
+    /** Stands for a part that is nested more deeply. */
+    private static final PatternExpansion TOO_LARGE =
+            new PatternExpansion(1, CAP, MatchCost.WILDCARD);
+
     private static final String NUMBER = "(0|[1-9]\\d{0,7})";
     private static final Pattern COUNT =
             Pattern.compile("\\{" + NUMBER + "(?:(,)" + NUMBER + "?)?\\}");
@@ -204,7 +211,9 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
 
         private int readAtom() {
             String atom = rest.substring(0, length(ATOM));
-            if (ASSERTIONS.contains(atom)) {
+            if (enclosing.size() > NESTING_MAX) {
+                append(TOO_LARGE);
+            } else if (ASSERTIONS.contains(atom)) {
                 append(ASSERTION);
             } else {
                 boolean literal = atom.length() == 1 ? !atom.equals(".") : atom.equals("\\.");

@@ -7,6 +7,8 @@ import com.google.re2j.Pattern;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.RandomSource;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +85,26 @@ class PatternLimitsTest {
         } catch (RejectedException error) {
             return error.getMessage();
         }
+    }
+
+    @Test
+    void acceptsAHundredPatternsThatLibrdkafkaHasJoined() {
+        String joined =
+                IntStream.range(0, 100)
+                        .mapToObj(table -> "(^shop\\.public\\.table_" + table + "\\..*)")
+                        .collect(Collectors.joining("|"));
+
+        assertThat(rejection(joined)).isEmpty();
+    }
+
+    @Test
+    void longClassOrDeepNestingDoesNotOverflowTheStack() {
+        assertThat(rejection("[" + "a|".repeat(4_900) + "]")).isEmpty();
+        assertThat(rejection("(".repeat(4_900) + "a" + ")".repeat(4_900)))
+                .contains("the maximum is");
+        assertThat(rejection("(".repeat(1_999) + "a" + ")".repeat(1_999)))
+                .contains("the maximum is");
+        assertThat(rejection("(".repeat(9_999))).isNotEmpty();
     }
 
     @ParameterizedTest
