@@ -18,6 +18,7 @@ import io.kq.metadata.raft.RatisQuorum;
 import io.kq.metadata.raft.RatisShard;
 import io.kq.metadata.raft.ShardEvents;
 import io.kq.metadata.record.AppliedEntry;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
@@ -114,7 +115,13 @@ final class CoordinationShards implements Coordination, AutoCloseable {
                 new GroupDecisions(
                         () -> topics,
                         ShardLimits.ofOneAmong(
-                                shards::size, environment.storeHeap(), environment.evictsGroups()),
+                                shards::size,
+                                environment.storeHeap(),
+                                environment.evictsGroups(),
+                                () ->
+                                        image.get()
+                                                .cluster()
+                                                .hasDefaultsOf(FeatureLevel.METADATA_0_6)),
                         () -> image.get().cluster().metadataVersion(),
                         ClassicProtocol.STRICT);
         this.subscription = subscribe.apply(this::onUpdate);

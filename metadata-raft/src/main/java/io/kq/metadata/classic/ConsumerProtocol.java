@@ -2,6 +2,8 @@ package io.kq.metadata.classic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.metadata.group.ClassicGroup;
+import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.OpaqueBytes;
 import io.kq.protocol.TopicName;
 import io.kq.protocol.TopicPartition;
@@ -117,6 +119,36 @@ public final class ConsumerProtocol {
                     numbers.forEach(bytes::putInt);
                 });
         return OpaqueBytes.of(bytes.putInt(NULL_LENGTH).array());
+    }
+
+    /** The topics under any of the member's protocols; empty if a subscription is malformed. */
+    public static Optional<Set<String>> topics(ClassicMember member) {
+        Set<String> all = new HashSet<>();
+        for (ClassicMember.Protocol protocol : member.protocols()) {
+            Optional<MemberSubscription> subscription = parseSubscription(protocol.metadata());
+            if (subscription.isEmpty()) {
+                return Optional.empty();
+            }
+            all.addAll(subscription.get().topics());
+        }
+        return Optional.of(all);
+    }
+
+    /** The topics of all members; empty if they are not consumers, or one's are malformed. */
+    public static Optional<Set<String>> topics(ClassicGroup group) {
+        if (!group.isEmpty()
+                && !group.status().protocolType().equals(ClassicGroup.CONSUMER_PROTOCOL_TYPE)) {
+            return Optional.empty();
+        }
+        Set<String> all = new HashSet<>();
+        for (ClassicMember member : group.members().values()) {
+            Optional<Set<String>> topics = topics(member);
+            if (topics.isEmpty()) {
+                return Optional.empty();
+            }
+            all.addAll(topics.get());
+        }
+        return Optional.of(all);
     }
 
     /** {@link Set#copyOf} takes quadratic time for equal hash codes, which a client can choose. */

@@ -81,7 +81,7 @@ public final class GroupDecisions {
             ClassicProtocol classic) {
         this(
                 topics,
-                new ShardLimits(offsetBytesMax, StoreHeap.UNLIMITED, () -> false),
+                new ShardLimits(offsetBytesMax, StoreHeap.UNLIMITED, () -> false, () -> true),
                 metadataVersion,
                 classic);
     }

@@ -1,12 +1,16 @@
 package io.kq.metadata.coordinator;
 
+import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.shard.GroupEviction;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
+import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
+import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +39,47 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
                         .toList();
         expired.forEach(this::expire);
         ShardLimits limits = ports.decisions().limits();
+        if (limits.expiresUnsubscribed().getAsBoolean()) {
+            ports.offsetsRetention()
+                    .ifPresent(retention -> expireOffsets(image, retention, nowMillis));
+        }
         if (limits.evictsGroups().getAsBoolean()) {
             evict(image.without(expired), limits, nowMillis);
         }
+    }
+
+    private void expireOffsets(ShardImage image, Duration retention, long nowMillis) {
+        image.groups().values().stream()
+                .filter(group -> !expiredOffsets(group, retention, nowMillis).isEmpty())
+                .limit(DELETED_PER_SWEEP_MAX)
+                .forEach(group -> removeExpiredOffsets(group.group().id(), retention));
+    }
+
+    private Set<TopicIdPartition> expiredOffsets(
+            GroupImage group, Duration retention, long nowMillis) {
+        return UnsubscribedOffsets.expired(group, ports.decisions().topics(), retention, nowMillis);
+    }
+
+    private void removeExpiredOffsets(String groupId, Duration retention) {
+        ShardOperation<Integer> removal =
+                (image, nowMillis) -> {
+                    Set<TopicIdPartition> expired =
+                            expiredOffsets(image.groupOrEmpty(groupId), retention, nowMillis);
+                    return new Decided<>(
+                            expired.isEmpty()
+                                    ? List.of()
+                                    : List.of(new OffsetsRemoved(groupId, expired)),
+                            expired.size());
+                };
+        var unused =
+                queue.run(removal)
+                        .thenAccept(
+                                count ->
+                                        LOG.info(
+                                                "Expired offsets of unsubscribed topics group={}"
+                                                        + " partitions={}",
+                                                groupId,
+                                                count));
     }
 
     private boolean isExpired(GroupImage group, long nowMillis) {

@@ -15,17 +15,28 @@ import java.util.function.LongSupplier;
  *     transactional ids a quarter.
  * @param heap the shard's part of what all stores share
  * @param evictsGroups whether idle groups are deleted near a limit: {@code offsets.eviction.enable}
+ * @param expiresUnsubscribed whether {@code offsets.retention} also applies to the topics that a
+ *     group with members has left
  */
 public record ShardLimits(
-        LongSupplier offsetBytesMax, StoreHeap heap, BooleanSupplier evictsGroups) {
+        LongSupplier offsetBytesMax,
+        StoreHeap heap,
+        BooleanSupplier evictsGroups,
+        BooleanSupplier expiresUnsubscribed) {
 
     /** Divides this process's heap equally. A voter has all shards. */
     public static ShardLimits ofOneAmong(
-            IntSupplier shardCount, StoreHeap heap, BooleanSupplier evictsGroups) {
+            IntSupplier shardCount,
+            StoreHeap heap,
+            BooleanSupplier evictsGroups,
+            BooleanSupplier expiresUnsubscribed) {
         IntSupplier parts = () -> Math.max(1, shardCount.getAsInt());
         long offsetBytes = heap.plan().limit(HeapLimit.OFFSET_BYTES);
         return new ShardLimits(
-                () -> offsetBytes / parts.getAsInt(), heap.dividedBy(parts), evictsGroups);
+                () -> offsetBytes / parts.getAsInt(),
+                heap.dividedBy(parts),
+                evictsGroups,
+                expiresUnsubscribed);
     }
 
     /** The bytes of committed and pending offsets. */

@@ -45,7 +45,8 @@ class GroupExpiryTest {
                                     MemoryPlan.PROCESS,
                                     () -> sharedBytesMax - image.offsetBytes() - image.groupBytes(),
                                     0),
-                            () -> evictsGroups),
+                            () -> evictsGroups,
+                            () -> true),
                     () -> FeatureLevel.METADATA_LATEST,
                     ClassicProtocol.STRICT);
     private final CoordinatorLoop coordinator =

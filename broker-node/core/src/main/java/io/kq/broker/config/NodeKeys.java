@@ -133,7 +133,9 @@ public final class NodeKeys {
                             Duration.ofMillis(-1), Duration.ofMillis(Long.MAX_VALUE), "-1 or more"),
                     "-1",
                     "A consumer group with no members and no commits for this long is deleted with"
-                            + " its offsets; -1: never. Set the same value on all voters.");
+                        + " its offsets; -1: never. In clusters created by 0.6.0 or later, so are"
+                        + " older offsets of topics that no member subscribes to. Set the same"
+                        + " value on all voters.");
 
     public static final ConfigKey<HostPort> ADMIN_LISTENER =
             ConfigKey.of(

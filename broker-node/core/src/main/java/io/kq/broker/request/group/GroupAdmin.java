@@ -4,6 +4,7 @@ import io.kq.broker.request.Change;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
+import io.kq.metadata.classic.ConsumerProtocol;
 import io.kq.metadata.classic.MemberIdentity;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.ShardOperation;
@@ -252,7 +253,7 @@ public final class GroupAdmin {
         OpaqueBytes assignment = group.assignment(member.id());
         boolean consumes =
                 group.status().protocolType().equals(ClassicGroup.CONSUMER_PROTOCOL_TYPE);
-        Set<String> topics = consumes ? ConsumerPayloads.topics(member).orElse(Set.of()) : Set.of();
+        Set<String> topics = consumes ? ConsumerProtocol.topics(member).orElse(Set.of()) : Set.of();
         List<NamedPartition> assigned =
                 consumes ? ConsumerPayloads.partitions(assignment) : List.of();
         return new DescribedGroup.Member(

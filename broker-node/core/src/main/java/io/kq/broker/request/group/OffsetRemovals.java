@@ -1,9 +1,9 @@
 package io.kq.broker.request.group;
 
+import io.kq.metadata.classic.ConsumerProtocol;
 import io.kq.metadata.coordinator.ShardOperation;
 import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ClassicGroup;
-import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.ShareGroup;
@@ -114,16 +114,9 @@ final class OffsetRemovals {
                     ErrorCode.GROUP_NOT_EMPTY,
                     "Group '" + group.id() + "' has active '" + protocolType + "' members.");
         }
-        Set<String> subscribed = new HashSet<>();
-        for (ClassicMember member : group.members().values()) {
-            Optional<Set<String>> topics = ConsumerPayloads.topics(member);
-            if (topics.isEmpty()) {
-                // An unreadable subscription could name any topic.
-                return (name, id) -> true;
-            }
-            subscribed.addAll(topics.get());
-        }
-        return (name, id) -> subscribed.contains(name);
+        Optional<Set<String>> subscribed = ConsumerProtocol.topics(group);
+        // An unreadable subscription could name any topic.
+        return (name, id) -> subscribed.map(topics -> topics.contains(name)).orElse(true);
     }
 
     private static List<ShardRecord> records(GroupImage group, Set<TopicIdPartition> partitions) {

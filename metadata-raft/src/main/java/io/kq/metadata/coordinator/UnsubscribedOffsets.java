@@ -1,0 +1,64 @@
+package io.kq.metadata.coordinator;
+
+import io.kq.metadata.classic.ConsumerProtocol;
+import io.kq.metadata.group.ClassicGroup;
+import io.kq.metadata.group.ConsumerGroup;
+import io.kq.metadata.group.TopicIndex;
+import io.kq.metadata.shard.GroupImage;
+import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** Finds the expired offsets of topics that a group with members has left (KIP-496). Pure. */
+final class UnsubscribedOffsets {
+
+    private UnsubscribedOffsets() {}
+
+    static Set<TopicIdPartition> expired(
+            GroupImage group, TopicIndex topics, Duration retention, long nowMillis) {
+        if (group.group().isEmpty() || !group.pending().isEmpty()) {
+            return Set.of();
+        }
+        Set<TopicIdPartition> old =
+                group.offsets().entrySet().stream()
+                        .filter(
+                                one ->
+                                        nowMillis - one.getValue().atMillis()
+                                                >= retention.toMillis())
+                        .map(Map.Entry::getKey)
+                        .collect(Collectors.toSet());
+        if (old.isEmpty()) {
+            return old;
+        }
+        return subscribed(group, topics)
+                .map(
+                        ids ->
+                                old.stream()
+                                        .filter(one -> !ids.contains(one.topicId()))
+                                        .collect(Collectors.toSet()))
+                .orElse(Set.of());
+    }
+
+    /** Empty if the subscriptions are not known. */
+    private static Optional<Set<UUID>> subscribed(GroupImage group, TopicIndex topics) {
+        if (group.group() instanceof ConsumerGroup consumer) {
+            return Optional.of(consumer.partitionCounts().keySet());
+        }
+        if (group.group() instanceof ClassicGroup classic
+                && classic.status().state() == ClassicGroup.State.STABLE) {
+            return ConsumerProtocol.topics(classic).map(names -> ids(names, topics));
+        }
+        return Optional.empty();
+    }
+
+    private static Set<UUID> ids(Set<String> names, TopicIndex topics) {
+        return names.stream()
+                .flatMap(name -> Optional.ofNullable(topics.byName().get(name)).stream())
+                .map(TopicIndex.Topic::id)
+                .collect(Collectors.toSet());
+    }
+}
