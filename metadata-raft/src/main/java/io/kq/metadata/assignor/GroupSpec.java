@@ -30,11 +30,20 @@ public record GroupSpec(SortedMap<String, MemberSpec> members, Map<UUID, Integer
      * @param instanceId of a static member, by which it is known again; empty: it has none
      * @param topics it subscribes to
      * @param share its share so far, of an earlier assignment
+     * @param assignedEpochs the group epoch in which it got each partition that it may consume
      */
-    public record MemberSpec(String instanceId, Set<UUID> topics, Set<TopicIdPartition> share) {
+    public record MemberSpec(
+            String instanceId,
+            Set<UUID> topics,
+            Set<TopicIdPartition> share,
+            Map<TopicIdPartition, Integer> assignedEpochs) {
         public MemberSpec {
             topics = Set.copyOf(topics);
             share = Set.copyOf(share);
+        }
+
+        public MemberSpec(String instanceId, Set<UUID> topics, Set<TopicIdPartition> share) {
+            this(instanceId, topics, share, Map.of());
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 /**
  * One run of {@link UniformAssignor}: shares that change until they are even. Members are known by
@@ -81,7 +82,7 @@ final class UniformSharing {
     /** A partition that two had, which no right assignment gives, stays with the first. */
     void keepWhatMayStay() {
         for (int i = 0; i < members.size(); i++) {
-            Map<UUID, BitSet> kept = new TreeMap<>();
+            List<TopicIdPartition> kept = new ArrayList<>();
             for (TopicIdPartition had : members.get(i).share()) {
                 UUID topic = had.topicId();
                 BitSet taken = given.get(topic);
@@ -90,11 +91,16 @@ final class UniformSharing {
                         && had.partition() < count(topic)
                         && !taken.get(had.partition())) {
                     taken.set(had.partition());
-                    kept.computeIfAbsent(topic, id -> new BitSet()).set(had.partition());
+                    kept.add(had);
                 }
             }
             UniformShare share = shares.get(i);
-            kept.forEach((topic, numbers) -> numbers.stream().forEach(p -> share.add(topic, p)));
+            // The newest go first: the member may not even have heard of them.
+            Map<TopicIdPartition, Integer> epochs = members.get(i).assignedEpochs();
+            ToIntFunction<TopicIdPartition> epoch =
+                    one -> epochs.getOrDefault(one, UniformShare.UNASSIGNED);
+            kept.sort(Comparator.comparingInt(epoch).thenComparingInt(TopicIdPartition::partition));
+            kept.forEach(one -> share.add(one.topicId(), one.partition(), epoch.applyAsInt(one)));
         }
     }
 
@@ -153,9 +159,7 @@ final class UniformSharing {
         for (int i = 0; i < richestFirst.size(); i++) {
             UniformShare share = shares.get(richestFirst.get(i));
             int due = least + (i < oneMore ? 1 : 0);
-            while (share.size() > due) {
-                free.add(share.removeNewest());
-            }
+            free.addAll(share.shrinkTo(due));
             while (share.size() < due) {
                 TopicIdPartition partition = free.remove(); // enough: richer ones came before
                 share.add(partition.topicId(), partition.partition());

@@ -211,7 +211,8 @@ public final class GroupChange {
                     new MemberSpec(
                             member.info().instanceId(),
                             subscribed.keySet(),
-                            target.of(member.id())));
+                            target.of(member.id()),
+                            member.assigned()));
         }
         anewIf(
                 reasons.isEmpty() && !counts.equals(before.partitionCounts()),

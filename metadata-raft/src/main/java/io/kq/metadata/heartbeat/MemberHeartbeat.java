@@ -76,6 +76,25 @@ public record MemberHeartbeat(
                 owned);
     }
 
+    /**
+     * The same heartbeat without what Kafka does not validate, so that clients leave any value in
+     * it: the settings of a member that leaves, and a later rebalance timeout below 1.
+     */
+    public MemberHeartbeat withoutUnusedFields() {
+        Changes used = changes;
+        if (epoch == LEAVE || epoch == LEAVE_STATIC) {
+            used = Changes.NONE;
+        } else if (epoch != JOIN && changes.rebalanceTimeoutMillis().orElse(1) <= 0) {
+            used =
+                    new Changes(
+                            changes.topicNames(),
+                            changes.topicPattern(),
+                            changes.assignor(),
+                            OptionalInt.empty());
+        }
+        return new MemberHeartbeat(groupId, memberId, epoch, instanceId, client, used, owned);
+    }
+
     /** The same heartbeat with that subscription; empty if it is unchanged. */
     public MemberHeartbeat withTopicNames(Optional<Set<String>> names) {
         Changes next =

@@ -46,6 +46,12 @@ final class PollingMember implements MemberStream {
     /** The assignment version whose release is submitted. */
     private int releasedVersion = NO_VERSION;
 
+    /** Completes when {@link #current} shows the outcome of that release, or it has failed. */
+    private CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
+
+    /** The epoch of the last response. */
+    private int sentEpoch = MemberHeartbeat.JOIN;
+
     private int intervalMillis;
 
     /** Whether the last response asked for a report. */
@@ -90,7 +96,20 @@ final class PollingMember implements MemberStream {
         assignmentInterval = Duration.ofMillis(timing.assignmentIntervalMillis());
         return whenAttached()
                 .thenCompose(ready -> update(heartbeat, timing.sessionMillis()))
-                .thenApply(updated -> reply(heartbeat, timing));
+                .thenCompose(updated -> whenReleased())
+                .thenApply(ready -> reply(heartbeat, timing));
+    }
+
+    /** Clients expect the response to a revocation's report to have their next epoch. */
+    private synchronized CompletableFuture<Void> whenReleased() {
+        return released;
+    }
+
+    /** See {@link PollingMembers#effectiveEpoch}. */
+    synchronized int effectiveEpoch(int epoch) {
+        return current != null && !stopped && epoch > MemberHeartbeat.JOIN && epoch == sentEpoch
+                ? current.epoch()
+                : epoch;
     }
 
     private synchronized CompletableFuture<Void> whenAttached() {
@@ -143,6 +162,7 @@ final class PollingMember implements MemberStream {
                 requested || reconciliation.hasNews(member) || heartbeat.epoch() != member.epoch();
         Optional<Set<TopicIdPartition>> assignment = reconciliation.send(member, requested);
         intervalMillis = timing.intervalAfter(changed ? 0 : intervalMillis);
+        sentEpoch = member.epoch();
         return new HeartbeatReply(member.id(), member.epoch(), intervalMillis, assignment);
     }
 
@@ -159,6 +179,9 @@ final class PollingMember implements MemberStream {
             return;
         }
         releasedVersion = member.version();
+        if (released.isDone()) {
+            released = new CompletableFuture<>();
+        }
         var unused =
                 coordinator
                         .submit(
@@ -174,8 +197,13 @@ final class PollingMember implements MemberStream {
                                 });
     }
 
-    private synchronized void retryReleaseOnNextHeartbeat() {
-        releasedVersion = NO_VERSION;
+    private void retryReleaseOnNextHeartbeat() {
+        CompletableFuture<Void> waiting;
+        synchronized (this) {
+            releasedVersion = NO_VERSION;
+            waiting = released;
+        }
+        waiting.complete(null);
     }
 
     /** Only silence ends the session of a polling member, never the loss of a connection. */
@@ -200,11 +228,16 @@ final class PollingMember implements MemberStream {
             Map<TopicIdPartition, CommittedOffset> committed,
             Set<TopicIdPartition> pending) {
         CompletableFuture<Void> waiting;
+        CompletableFuture<Void> release;
         synchronized (this) {
             current = member;
             releaseIfRevoked(member);
+            release = releasedVersion == member.version() ? null : released;
             waiting = joinApplied ? attached : null;
             joinApplied = false;
+        }
+        if (release != null) {
+            release.complete(null);
         }
         if (waiting != null) {
             waiting.complete(null);
@@ -218,10 +251,13 @@ final class PollingMember implements MemberStream {
     public void fenced(RejectedException why) {
         onFenced.accept(this);
         CompletableFuture<Void> waiting;
+        CompletableFuture<Void> release;
         synchronized (this) {
             waiting = attached;
+            release = released;
             attached = CompletableFuture.failedFuture(why);
         }
+        release.completeExceptionally(why);
         waiting.completeExceptionally(why);
     }
 }

@@ -162,6 +162,18 @@ public final class PollingMembers {
         byInstanceId.remove(new Key(identity.groupId(), identity.info().instanceId()), member);
     }
 
+    /**
+     * The epoch in which to judge a member's commit. Kafka advances a member's epoch only in its
+     * own heartbeats, so the last one that it was sent counts as the current one.
+     */
+    public int effectiveEpoch(String groupId, String memberId, int epoch) {
+        PollingMember member;
+        synchronized (this) {
+            member = byMemberId.get(new Key(groupId, memberId));
+        }
+        return member == null ? epoch : member.effectiveEpoch(epoch);
+    }
+
     /** The number of members that have an entry. */
     public synchronized int size() {
         return byMemberId.size();

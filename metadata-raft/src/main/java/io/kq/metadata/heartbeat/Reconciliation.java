@@ -100,7 +100,7 @@ final class Reconciliation {
      * changed its subscription, because it may no longer look up those topics.
      */
     private Set<TopicIdPartition> nextAssignment(GroupMember member) {
-        Set<TopicIdPartition> assigned = member.assigned().keySet();
+        Set<TopicIdPartition> assigned = retained(member);
         if (sent == null
                 || member.revoking().isEmpty()
                 || !assigned.equals(reported)
@@ -114,6 +114,20 @@ final class Reconciliation {
             }
         }
         return assignment;
+    }
+
+    /**
+     * The member's partitions, during a revocation without those that it has not heard of. As in
+     * Kafka, they follow when it has reported the revocation: some clients do not load the offsets
+     * of partitions that arrive together with one.
+     */
+    private Set<TopicIdPartition> retained(GroupMember member) {
+        if (held == null || member.revoking().isEmpty() || hasRevoked(member)) {
+            return member.assigned().keySet();
+        }
+        Set<TopicIdPartition> known = new TreeSet<>(member.assigned().keySet());
+        known.retainAll(held);
+        return known;
     }
 
     /** Whether {@code member} is revoking partitions and certainly consumes none of them. */
@@ -138,7 +152,7 @@ final class Reconciliation {
         }
         return reported == null
                 || (reported.equals(sent)
-                        && reported.equals(member.assigned().keySet())
+                        && reported.equals(retained(member))
                         && !hasRevoked(member));
     }
 }

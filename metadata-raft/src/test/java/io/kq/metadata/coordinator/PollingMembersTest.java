@@ -2,6 +2,7 @@ package io.kq.metadata.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.TopicIndex.Topic;
 import io.kq.metadata.heartbeat.HeartbeatErrors;
@@ -16,6 +17,7 @@ import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -198,6 +200,121 @@ class PollingMembersTest {
         send("m2", "", MemberHeartbeat.LEAVE, Changes.NONE, null).join();
         assertThat(group().member("m1").orElseThrow().assigned()).hasSize(2);
         assertThat(assigned(beat(join("m3")))).hasSize(1);
+    }
+
+    /** Reports each assignment until there is no new one. */
+    private HeartbeatReply settle(HeartbeatReply last) {
+        HeartbeatReply next = beat(last);
+        Set<TopicIdPartition> reported = null;
+        while (next.assignment().isPresent() && !assigned(next).equals(reported)) {
+            reported = assigned(next);
+            next = acknowledge(next);
+        }
+        return next;
+    }
+
+    @Test
+    void memberKeepsWhatItReadsWhenAnotherIsReplacedBetweenItsHeartbeats() {
+        shard.creates("a", new Topic(SimulatedShard.A, 4));
+        HeartbeatReply replaced = acknowledge(join("m1"));
+        HeartbeatReply staying = join("m2");
+        settle(replaced);
+        staying = settle(staying);
+        Set<TopicIdPartition> read = assigned(staying);
+        assertThat(read).hasSize(2);
+
+        send("m1", "", MemberHeartbeat.LEAVE, Changes.NONE, null).join();
+        HeartbeatReply successor = join("m3");
+
+        assertThat(beat(staying).assignment().orElse(read)).isEqualTo(read);
+        assertThat(assigned(beat(successor))).hasSize(2).doesNotContainAnyElementsOf(read);
+    }
+
+    @Test
+    void noResponseBothRevokesAndAssigns() {
+        Changes byRange =
+                new Changes(
+                        Optional.of(Set.of("a")),
+                        Optional.empty(),
+                        Optional.of("range"),
+                        OptionalInt.of(5_000));
+        HeartbeatReply replaced =
+                acknowledge(send("m1", "", MemberHeartbeat.JOIN, byRange, Set.of()).join());
+        HeartbeatReply staying = send("m2", "", MemberHeartbeat.JOIN, byRange, Set.of()).join();
+        settle(replaced);
+        staying = settle(staying);
+        assertThat(assigned(staying)).containsExactly(A1);
+
+        send("m1", "", MemberHeartbeat.LEAVE, Changes.NONE, null).join();
+        send("m3", "", MemberHeartbeat.JOIN, byRange, Set.of()).join();
+
+        HeartbeatReply revocation = beat(staying);
+        assertThat(assigned(revocation)).isEmpty();
+        assertThat(assigned(acknowledge(revocation))).containsExactly(A0);
+    }
+
+    @Test
+    void responseToARevocationReportHasTheNewEpoch() {
+        HeartbeatReply first = acknowledge(join("m1"));
+        join("m2");
+        shard.commitTime = Duration.ofMillis(5);
+        HeartbeatReply revocation = beat(first);
+
+        CompletableFuture<HeartbeatReply> reply =
+                members.heartbeat(
+                        shard.coordinator,
+                        new MemberHeartbeat(
+                                "g",
+                                "m1",
+                                revocation.memberEpoch(),
+                                "",
+                                new MemberHeartbeat.Client("client", "/10.0.0.1"),
+                                Changes.NONE,
+                                revocation.assignment()),
+                        timing);
+        for (int i = 0; i < 10; i++) {
+            shard.loop.runDue();
+            shard.clock.advance(Duration.ofMillis(5));
+        }
+
+        assertThat(reply.join().memberEpoch())
+                .isEqualTo(group().epoch())
+                .isGreaterThan(revocation.memberEpoch());
+    }
+
+    @Test
+    void epochStaysValidForCommitsUntilTheMemberIsSentANewOne() {
+        HeartbeatReply first = acknowledge(join("m1"));
+        shard.creates("b", new Topic(new UUID(0, 2), 1));
+        send("m2", "", MemberHeartbeat.JOIN, topics("b"), Set.of()).join();
+        int known = first.memberEpoch();
+        assertThat(group().member("m1").orElseThrow().epoch()).isGreaterThan(known);
+
+        assertThat(members.effectiveEpoch("g", "m1", known)).isEqualTo(group().epoch());
+        beat(first);
+        assertThat(members.effectiveEpoch("g", "m1", known)).isEqualTo(known);
+    }
+
+    @Test
+    void offsetsOfATopicThatTheGroupHasLeftExpire() {
+        TopicIdPartition left = new TopicIdPartition(new UUID(0, 2), 0);
+        shard.creates("b", new Topic(left.topicId(), 1));
+        Commit commit = new Commit(1, -1, "");
+        var unused =
+                shard.coordinator.submit(
+                        shard.decisions.setOffsets("g", Map.of(A0, commit, left, commit), false));
+        shard.loop.runDue();
+        HeartbeatReply member = acknowledge(join("m1"));
+
+        for (long passed = 0; passed < SimulatedShard.RETENTION.toSeconds() + 60; passed += 10) {
+            if (passed < SimulatedShard.RETENTION.toSeconds()) {
+                assertThat(shard.image.groupOrEmpty("g").offsets()).containsOnlyKeys(A0, left);
+            }
+            shard.clock.advance(Duration.ofSeconds(10));
+            member = beat(member);
+        }
+
+        assertThat(shard.image.groupOrEmpty("g").offsets()).containsOnlyKeys(A0);
     }
 
     @Test

@@ -34,13 +34,14 @@ public final class GroupMembership {
             GroupPartitions partitions,
             NegativeOffsets negatives,
             MemberIds memberIds,
-            GroupSettings settings) {
+            GroupSettings settings,
+            PollingMembers polling) {
         this.coordinators = coordinators;
         this.partitions = partitions;
         this.negatives = negatives;
         this.memberIds = memberIds;
         this.settings = settings;
-        this.polling = new PollingMembers(id -> partitions.topicName(id).isPresent());
+        this.polling = polling;
     }
 
     /**
@@ -109,7 +110,8 @@ public final class GroupMembership {
      * @throws RejectedException the request is denied or invalid, NOT_COORDINATOR or UNSUPPORTED
      */
     public CompletableFuture<HeartbeatReply> heartbeat(
-            RequestContext context, MemberHeartbeat heartbeat, boolean intervalIsTimeout) {
+            RequestContext context, MemberHeartbeat received, boolean intervalIsTimeout) {
+        MemberHeartbeat heartbeat = received.withoutUnusedFields();
         MemberHeartbeat.Changes changes = heartbeat.changes();
         Optional<AclClient> patternClient = patternClient(context);
         authorize(

@@ -11,6 +11,7 @@ import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.coordinator.ShardOperation;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupError;
+import io.kq.metadata.heartbeat.PollingMembers;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.protocol.ErrorCode;
@@ -36,6 +37,7 @@ public final class GroupOffsets {
     private final Coordinators coordinators;
     private final GroupPartitions partitions;
     private final NegativeOffsets negatives;
+    private final PollingMembers polling;
 
     /**
      * Who commits or reads.
@@ -70,7 +72,12 @@ public final class GroupOffsets {
         CompletableFuture<CommitOutcome> commit(Map<TopicIdPartition, Commit> commits);
     }
 
-    GroupOffsets(Coordinators coordinators, GroupPartitions partitions, NegativeOffsets negatives) {
+    GroupOffsets(
+            Coordinators coordinators,
+            GroupPartitions partitions,
+            NegativeOffsets negatives,
+            PollingMembers polling) {
+        this.polling = polling;
         this.negatives = negatives;
         this.coordinators = coordinators;
         this.partitions = partitions;
@@ -146,9 +153,11 @@ public final class GroupOffsets {
                 batch.reject(offset.partition(), error);
             }
         }
+        int epoch =
+                polling.effectiveEpoch(groupId, requester.member().memberId(), requester.epoch());
         return context.audited(
                 topics.change(() -> "", false),
-                () -> batch.commit(coordinator, requester),
+                () -> batch.commit(coordinator, new Requester(groupId, requester.member(), epoch)),
                 Outcome::auditResults);
     }
 

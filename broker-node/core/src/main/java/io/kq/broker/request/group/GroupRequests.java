@@ -1,5 +1,6 @@
 package io.kq.broker.request.group;
 
+import io.kq.metadata.heartbeat.PollingMembers;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.RandomSource;
@@ -26,12 +27,14 @@ public record GroupRequests(
         GroupPartitions partitions = new GroupPartitions(coordinators::image);
         NegativeOffsets negatives = new NegativeOffsets(partitions, logStarts, timers);
         MemberIds memberIds = new MemberIds(random);
+        PollingMembers polling = new PollingMembers(id -> partitions.topicName(id).isPresent());
         return new GroupRequests(
                 coordinators,
                 partitions,
-                new GroupMembership(coordinators, partitions, negatives, memberIds, settings),
+                new GroupMembership(
+                        coordinators, partitions, negatives, memberIds, settings, polling),
                 new ClassicMembership(coordinators, memberIds, settings, clock),
-                new GroupOffsets(coordinators, partitions, negatives),
+                new GroupOffsets(coordinators, partitions, negatives, polling),
                 new GroupAdmin(coordinators, partitions, negatives),
                 new GroupLists(coordinators),
                 ShareGroupRequests.of(coordinators, partitions, memberIds, settings, clock));

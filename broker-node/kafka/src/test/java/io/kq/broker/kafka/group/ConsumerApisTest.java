@@ -156,6 +156,22 @@ class ConsumerApisTest {
     }
 
     @Test
+    void fieldsThatKafkaDoesNotUseMayHaveAnyValue() {
+        int epoch = wire.heartbeat(consumerJoin("g")).memberEpoch();
+
+        assertThat(outcome(wire, next("g", "m", epoch).setRebalanceTimeoutMs(0)))
+                .isEqualTo(Errors.NONE);
+        assertThat(
+                        outcome(
+                                wire,
+                                next("g", "m", -1)
+                                        .setRebalanceTimeoutMs(0)
+                                        .setSubscribedTopicRegex("(")))
+                .isEqualTo(Errors.NONE);
+        assertThat(outcome(wire, next("g", "m", epoch))).isEqualTo(Errors.UNKNOWN_MEMBER_ID);
+    }
+
+    @Test
     void consumersDoNotJoinWorkersNorWorkersConsumers() {
         wire.join(GroupWire.joinRequest("workers").setProtocolType("connect"));
         assertThat(outcome(wire, consumerJoin("workers"))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
