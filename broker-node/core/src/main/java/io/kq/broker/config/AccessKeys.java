@@ -144,6 +144,15 @@ public final class AccessKeys {
                     "Whether an ACL whose host is a CIDR range applies to the clients in it."
                             + " Set it on all nodes. Needs `metadata.version` 9.");
 
+    public static final ConfigKey<Boolean> AUTHORIZATION_RESTORE_RESTRICTED =
+            ConfigKey.absent(
+                    "authorization.restore.restricted",
+                    ConfigType.flag(),
+                    "`true` in clusters created by 0.6.0 or later, else `false`",
+                    "Whether restoring a topic also needs Alter on the cluster. Otherwise the"
+                        + " rights on a name reach all former topics of that name. Set it on all"
+                        + " nodes.");
+
     public static final ConfigKey<Boolean> ALLOW_EVERYONE_IF_NO_ACL_FOUND =
             ConfigKey.of(
                     "allow.everyone.if.no.acl.found",

@@ -108,6 +108,7 @@ public final class KeyCatalog {
                     AccessKeys.AUTHORIZATION_ENABLED,
                     AccessKeys.AUTHORIZATION_GROUPS_ENABLED,
                     AccessKeys.AUTHORIZATION_RANGES_ENABLED,
+                    AccessKeys.AUTHORIZATION_RESTORE_RESTRICTED,
                     AccessKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND,
                     AccessKeys.SUPER_USERS,
                     NodeKeys.NUM_PARTITIONS,

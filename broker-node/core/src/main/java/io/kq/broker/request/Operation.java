@@ -41,7 +41,7 @@ public enum Operation {
     /** Also the brokers' addresses and the cluster id, which every authenticated client needs. */
     LIST_TOPICS(Audit.NONE, filter(TOPIC)),
     DELETE_TOPICS(Audit.EACH, named(DELETE, TOPIC)),
-    /** Create on the new name and Delete on the old one, and Read on that too if they differ. */
+    /** Create on the new name and Delete on the old one. {@code RestoreAccess} has the rest. */
     RESTORE_TOPICS(Audit.EACH, named(CREATE, TOPIC), named(DELETE, TOPIC)),
     CREATE_PARTITIONS(Audit.EACH, named(ALTER, TOPIC)),
 

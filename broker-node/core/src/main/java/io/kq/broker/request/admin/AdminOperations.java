@@ -57,7 +57,12 @@ public record AdminOperations(
                 catalog,
                 creator,
                 new TopicAdmin(host.metadata(), changes, lastUploads, kept, deletionEnabled),
-                new DeletedTopicAdmin(host.metadata(), changes, kept, deletionEnabled),
+                new DeletedTopicAdmin(
+                        host.metadata(),
+                        changes,
+                        kept,
+                        RestoreAccess.of(host.settings().started()),
+                        deletionEnabled),
                 new ConfigAdmin(host, changes, catalog, brokers, ends),
                 new PartitionAdmin(host.metadata(), changes),
                 new ClusterAdmin(host, changes, brokers),

@@ -24,16 +24,19 @@ public final class DeletedTopicAdmin {
     private final MetadataSource metadata;
     private final MetadataChanges changes;
     private final KeptTopicSteps kept;
+    private final RestoreAccess access;
     private final boolean deletionEnabled;
 
     DeletedTopicAdmin(
             MetadataSource metadata,
             MetadataChanges changes,
             KeptTopicSteps kept,
+            RestoreAccess access,
             boolean deletionEnabled) {
         this.metadata = metadata;
         this.changes = changes;
         this.kept = kept;
+        this.access = access;
         this.deletionEnabled = deletionEnabled;
     }
 
@@ -43,13 +46,8 @@ public final class DeletedTopicAdmin {
     }
 
     /** Checks that the caller may bring a topic's records back under a name. */
-    public static void authorizeRestore(RequestContext context, String name, String newName) {
-        context.require(Operation.RESTORE_TOPICS, Resource.topic(newName));
-        context.require(Operation.DELETE_TOPICS, Resource.topic(name));
-        if (!name.equals(newName)) {
-            // The records come under the ACLs of the new name.
-            context.require(Operation.FETCH, Resource.topic(name));
-        }
+    public void authorizeRestore(RequestContext context, String name, String newName) {
+        access.require(context, name, newName, metadata.image());
     }
 
     /** Returns the new topic's id. */

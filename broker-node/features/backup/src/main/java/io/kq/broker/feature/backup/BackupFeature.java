@@ -222,7 +222,10 @@ public final class BackupFeature {
         return NodeFeature.serving(
                 new GrpcServices(
                         List.of(
-                                new TopicCopyService(host.controller(), copies),
+                                new TopicCopyService(
+                                        host.controller(),
+                                        host.requests().admin().deletedTopics(),
+                                        copies),
                                 new RestorePointService(host.metadata(), store)),
                         List.of()),
                 List.of());

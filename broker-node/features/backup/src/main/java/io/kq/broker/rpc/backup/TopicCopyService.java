@@ -22,9 +22,12 @@ public final class TopicCopyService extends TopicCopyServiceGrpc.TopicCopyServic
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final ControllerCalls controller;
+    private final DeletedTopicAdmin deletedTopics;
     private final TopicCopies copies;
 
-    public TopicCopyService(ControllerCalls controller, TopicCopies copies) {
+    public TopicCopyService(
+            ControllerCalls controller, DeletedTopicAdmin deletedTopics, TopicCopies copies) {
+        this.deletedTopics = deletedTopics;
         this.controller = controller;
         this.copies = copies;
     }
@@ -33,7 +36,7 @@ public final class TopicCopyService extends TopicCopyServiceGrpc.TopicCopyServic
     public void copyTopic(CopyTopicRequest request, StreamObserver<CopyTopicResponse> observer) {
         String name = request.getName();
         String newName = request.getNewName().isEmpty() ? name : request.getNewName();
-        DeletedTopicAdmin.authorizeRestore(Access.current().context(), name, newName);
+        deletedTopics.authorizeRestore(Access.current().context(), name, newName);
         Function<MetadataQuorum, CompletableFuture<CopyTopicResponse>> local =
                 voter ->
                         completedFuture(voter)

@@ -1,0 +1,65 @@
+package io.kq.broker.request.admin;
+
+import io.kq.broker.config.AccessKeys;
+import io.kq.broker.config.Settings;
+import io.kq.broker.request.Operation;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.acl.AclFilter;
+import io.kq.protocol.acl.NameFilter;
+import io.kq.protocol.acl.ResourceType;
+import java.util.Optional;
+
+/**
+ * Who may bring a topic's records back under a name, by an undelete or from a restore point. ACLs
+ * apply to names, so today's rights on a name do not prove a right to its former topics. Pure.
+ *
+ * @param restricted whether it needs Alter on the cluster; empty: in clusters created with that
+ * @param opensUnlistedTopics whether everyone may read a topic that no ACL applies to
+ */
+record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) {
+
+    static RestoreAccess of(Settings settings) {
+        return new RestoreAccess(
+                settings.find(AccessKeys.AUTHORIZATION_RESTORE_RESTRICTED),
+                settings.get(AccessKeys.AUTHORIZATION_ENABLED)
+                        && settings.get(AccessKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND));
+    }
+
+    /**
+     * Returns if the caller may.
+     *
+     * @throws RejectedException PERMISSION_DENIED, FAILED_PRECONDITION
+     */
+    void require(RequestContext context, String name, String newName, MetadataImage image) {
+        context.require(Operation.RESTORE_TOPICS, Resource.topic(newName));
+        context.require(Operation.DELETE_TOPICS, Resource.topic(name));
+        if (!name.equals(newName)) {
+            // The records come under the ACLs of the new name.
+            context.require(Operation.FETCH, Resource.topic(name));
+        }
+        if (restricted.orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6))) {
+            // Who may change ACLs already decides who reads what.
+            context.require(Operation.ALTER_ACLS, Resource.CLUSTER);
+        }
+        if (opensUnlistedTopics && hasAcl(name, image) && !hasAcl(newName, image)) {
+            throw new RejectedException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "Every client could read the records of '"
+                            + name
+                            + "' as '"
+                            + newName
+                            + "', because no ACL applies to that name and"
+                            + " allow.everyone.if.no.acl.found is true. Add an ACL for it first.");
+        }
+    }
+
+    private static boolean hasAcl(String topic, MetadataImage image) {
+        AclFilter filter = AclFilter.of(ResourceType.TOPIC, topic, NameFilter.MATCH);
+        return image.acls().bindings().stream().anyMatch(filter);
+    }
+}
