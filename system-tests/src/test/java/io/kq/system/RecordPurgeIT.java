@@ -66,13 +66,24 @@ class RecordPurgeIT {
                                     >= 4);
             assertThat(restore(kq, point, "before")).isEqualTo("a\nb\n");
 
-            assertThat(output(kq, "topics purge orders --deleted-records")).startsWith("Purged");
+            var purge = kq.run(List.of("topics", "purge", "orders", "--deleted-records"), "");
+            assertThat(purge.exitCode()).isZero();
+            assertThat(purge.out()).startsWith("Purged");
+            assertThat(purge.err()).contains("Topic 'before' was restored from 'orders'");
             assertThat(restore(kq, point, "after")).isEmpty();
             String again = "topics restore orders --as empty --at " + point.takenAt();
             assertThat(kq.run(List.of(again.split(" ", -1)), "").err()).contains("has no records");
             Path objects =
                     store.resolve("topics/" + admin.describeTopic("orders").join().topicId());
             eventually("the objects are deleted", () -> hasNoRecords(objects));
+
+            output(kq, "topics delete before");
+            assertThat(kq.run(List.of("topics", "purge", "orders", "--deleted-records"), "").err())
+                    .contains("Nothing was purged", "kq topics purge before", "--force");
+            assertThat(output(kq, "topics purge orders --deleted-records --force -o json"))
+                    .contains("remaining", "The deleted topic 'before'");
+            assertThat(output(kq, "topics purge before"))
+                    .isEqualTo("Purged deleted topic before.\n");
         }
     }
 

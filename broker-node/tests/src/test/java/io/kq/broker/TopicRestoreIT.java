@@ -129,7 +129,12 @@ class TopicRestoreIT {
 
         TopicRestore again = restore.as("orders-again");
         UUID beforePurge = copy(again, at);
-        admin.purgeDeletedRecords("orders").join();
+        assertThatThrownBy(admin.purgeDeletedRecords("orders")::join)
+                .hasMessageContainingAll("Nothing was purged", beforePurge.toString());
+        assertThat(admin.purgeDeletedRecords("orders", /* force= */ true).join())
+                .satisfiesExactly(
+                        kept -> assertThat(kept).contains(beforePurge.toString()),
+                        restored -> assertThat(restored).contains("Topic 'orders-then'"));
         UUID afterPurge = copy(again, at);
         assertThat(afterPurge).isNotEqualTo(beforePurge);
         admin.deletedTopics().restore(again.withTopicId(afterPurge)).join();
@@ -140,6 +145,40 @@ class TopicRestoreIT {
         admin.deletedTopics().purge("orders", Optional.empty()).join();
         assertThatThrownBy(() -> copy(TopicRestore.of("orders"), at))
                 .hasMessageContaining("purged since");
+    }
+
+    @Test
+    void aCopyRightAfterAPurgeLosesThePurgedRecordsToo() throws Exception {
+        create("people");
+        try (KafkaProducer<String, String> producer = node.producer(Map.of("linger.ms", 60_000))) {
+            for (String name : List.of("forget-me", "keep-me")) {
+                var unused = producer.send(new ProducerRecord<>("people", "k", name));
+            }
+        }
+        Instant at = point();
+        try (Admin kafka = node.admin()) {
+            kafka.deleteRecords(
+                            Map.of(
+                                    new TopicPartition("people", 0),
+                                    RecordsToDelete.beforeOffset(1)))
+                    .all()
+                    .get();
+        }
+        admin.purgeDeletedRecords("people").join();
+        TopicRestore restore = TopicRestore.of("people").as("people-then");
+        UUID copy = copy(restore, at);
+
+        eventually("the record is erased", () -> lacks("forget-me"));
+        admin.deletedTopics().restore(restore.withTopicId(copy)).join();
+        assertThat(node.read("people-then")).containsExactly("1 k=keep-me");
+    }
+
+    private boolean lacks(String text) {
+        try {
+            return node.objectsWith(text).isEmpty();
+        } catch (ObjectStoreException deletedSinceTheListing) {
+            return false;
+        }
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.kq.client.admin.TopicRestore;
 import io.kq.protocol.RejectedException;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +52,15 @@ final class Undeletion {
             description = "With --purge: erase them from restore points.")
     boolean deletedRecords;
 
+    @Option(
+            names = "--force",
+            description = "With --deleted-records: even if other records stay restorable.")
+    boolean force;
+
     void check(TopicsCommand.Action action) {
+        if (force && !deletedRecords) {
+            throw CommandFailure.usage("--force requires --deleted-records");
+        }
         if (deletedRecords && (!action.purge || topicId != null)) {
             throw CommandFailure.usage(
                     "--deleted-records requires --purge, and excludes --deleted-id");
@@ -87,6 +96,9 @@ final class Undeletion {
                                 "--replication-factor", overrides.replicationFactor),
                         KafkaProperties.parse("--config", overrides.configs),
                         noPositions);
+        if (!target.equals(name)) {
+            NewReaders.warn(session, name, target);
+        }
         TopicRestore chosen =
                 at == null ? restore : restore.withTopicId(copy(session, restore, at));
         Optional<DeletedTopicDescription> details = detailsOf(session, chosen);
@@ -159,15 +171,19 @@ final class Undeletion {
         }
     }
 
-    private static void purgeRecords(Session session, String name) {
-        session.await(session.admin().purgeDeletedRecords(name));
-        JsonText json =
-                new JsonText().beginObject().name("purgedRecordsOf").value(name).endObject();
-        print(
-                session,
-                json,
-                name,
-                "Purged the deleted records of " + name + " from all restore points.");
+    private void purgeRecords(Session session, String name) {
+        List<String> remaining;
+        try {
+            remaining = session.await(session.admin().purgeDeletedRecords(name, force));
+        } catch (RejectedException e) {
+            throw "force".equals(e.metadata().get("field"))
+                    ? CommandFailure.from(e)
+                            .next("to purge the deleted records anyway, add --force")
+                    : e;
+        }
+        JsonText json = new JsonText().beginObject().name("purgedRecordsOf").value(name);
+        String scope = remaining.isEmpty() ? " from all restore points" : "";
+        report(session, json, name, "Purged the deleted records of " + name + scope, remaining);
         session.notice(
                 "Their objects leave the store within 15 minutes, at the default intervals.");
     }
@@ -182,21 +198,27 @@ final class Undeletion {
                         session,
                         session.admin().deletedTopics().purge(name, Optional.ofNullable(topicId)));
         JsonText json =
-                new JsonText()
-                        .beginObject()
-                        .name("purged")
-                        .value(name)
-                        .name("count")
-                        .value(count)
-                        .endObject();
-        print(
-                session,
-                json,
-                name,
-                "Purged "
-                        + (count == 1 ? "deleted topic " : count + " deleted topics named ")
-                        + name
-                        + ".");
+                new JsonText().beginObject().name("purged").value(name).name("count").value(count);
+        String topics = count == 1 ? "deleted topic " : count + " deleted topics named ";
+        report(session, json, name, "Purged " + topics + name, remainingCopies(session, name));
+    }
+
+    /** The purge has succeeded, so a failure here is only a warning. */
+    private static List<String> remainingCopies(Session session, String name) {
+        try {
+            return session.await(session.admin().listRemainingCopies(name));
+        } catch (RejectedException e) {
+            session.warn("Could not check where else the records stay: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    /** {@code json} is an open object, and {@code purged} a sentence without its end. */
+    private static void report(
+            Session session, JsonText json, String name, String purged, List<String> remaining) {
+        json.name("remaining").array(remaining, json::value).endObject();
+        print(session, json, name, purged + (remaining.isEmpty() ? "." : ", but records stay."));
+        remaining.forEach(session::warn);
     }
 
     private static void print(Session session, JsonText json, String name, String sentence) {

@@ -445,8 +445,13 @@ final class AdminClient implements KqAdmin {
     }
 
     @Override
-    public CompletableFuture<Void> purgeDeletedRecords(String topic) {
-        return new RestorePointCalls(connection.unary()).purgeDeletedRecords(topic);
+    public CompletableFuture<List<String>> purgeDeletedRecords(String topic, boolean force) {
+        return new RestorePointCalls(connection.unary()).purgeDeletedRecords(topic, force);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> listRemainingCopies(String topic) {
+        return new RestorePointCalls(connection.unary()).listRemainingCopies(topic);
     }
 
     @Override

@@ -44,9 +44,27 @@ public interface TierAdmin {
     /**
      * Erases a topic's records before its log start offsets from all restore points, for good.
      * Needs kq 0.5.0. Fails with TOPIC_NOT_FOUND, or FAILED_PRECONDITION without the continuous
-     * backup.
+     * backup, or if restores could still bring other records of that name back.
      */
     default CompletableFuture<Void> purgeDeletedRecords(String topic) {
+        return purgeDeletedRecords(topic, /* force= */ false).thenAccept(remaining -> {});
+    }
+
+    /**
+     * The same, with a sentence for each place where records stay. Nodes before 0.6.0 name none.
+     *
+     * @param force whether to purge although restores can still bring records back: from a deleted
+     *     topic or copy of that name, or the earlier values of a compacted topic's keys
+     */
+    default CompletableFuture<List<String>> purgeDeletedRecords(String topic, boolean force) {
+        return unsupported();
+    }
+
+    /**
+     * A sentence for each place where records of a topic name stay after a purge: deleted topics of
+     * that name, topics that were restored from it, and the bucket's old versions. Needs kq 0.6.0.
+     */
+    default CompletableFuture<List<String>> listRemainingCopies(String topic) {
         return unsupported();
     }
 

@@ -125,6 +125,11 @@ public final class MeteredObjectStore implements ObjectStore {
                 });
     }
 
+    @Override
+    public boolean keepsVersions() throws ObjectStoreException {
+        return metered(Request.DELETE, 0, store::keepsVersions);
+    }
+
     private <T> T metered(Request request, long sizeBytes, Call<T> call)
             throws ObjectStoreException {
         Meter meter = meter(request);

@@ -59,6 +59,11 @@ public interface ObjectStore extends AutoCloseable {
     /** Deletes an object if it exists. */
     void delete(String key) throws ObjectStoreException;
 
+    /** Whether a deleted object stays as an old version. It may write and delete a probe. */
+    default boolean keepsVersions() throws ObjectStoreException {
+        return false;
+    }
+
     /** Its URL, for messages. It contains no secret. */
     String location();
 

@@ -44,9 +44,20 @@ public final class MemoryObjectStore implements ObjectStore {
     private Faults faults = Faults.NONE;
     private int resumeCount;
     private int stalledCount;
+    private boolean versioned;
 
     public synchronized void faults(Faults chosen) {
         faults = chosen;
+    }
+
+    /** It only says so from now on. */
+    public synchronized void keepVersions() {
+        versioned = true;
+    }
+
+    @Override
+    public synchronized boolean keepsVersions() {
+        return versioned;
     }
 
     /** Releases the requests that are stalled now. */

@@ -18,6 +18,8 @@ import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.RecordSize;
 import io.kq.metadata.record.TierFact;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.KeptPositions;
 import io.kq.protocol.tier.KeptTopic;
@@ -114,6 +116,37 @@ class KeptTopicDecisionsTest {
                                                 new CommitTiers(0, List.of(commit)), image, turn()))
                                 .get(0))
                 .isEmpty();
+    }
+
+    @Test
+    void aDeletedTopicTakesItsNextManifestFromLevelTenUntilItIsRestored() {
+        TopicIdPartition id = new TopicIdPartition(createAndDelete("t", 2).topicId(), 0);
+        assertThat(publishForDeleted(id, 1)).contains(ErrorCode.UPGRADE_NEEDED);
+
+        image = Images.with(image, new FeatureLevelChanged(FeatureLevel.METADATA, 10));
+        assertThat(publishForDeleted(id, 2)).contains(ErrorCode.FAILED_PRECONDITION);
+        assertThat(publishForDeleted(id, 1)).isEmpty();
+
+        TopicIdPartition restored = new TopicIdPartition(restore("t", Optional.empty(), "t"), 0);
+        assertThat(image.tiers().pointer(restored).orElseThrow().manifest()).isEqualTo("trimmed");
+        assertThat(publishForDeleted(id, 2)).contains(ErrorCode.FAILED_PRECONDITION);
+        assertThat(publishForDeleted(restored, 2)).contains(ErrorCode.FAILED_PRECONDITION);
+    }
+
+    private Optional<ErrorCode> publishForDeleted(TopicIdPartition id, int sequencesLater) {
+        TierPointer next =
+                new TierPointer(
+                        UPLOADED.generation(),
+                        UPLOADED.sequence() + sequencesLater,
+                        "trimmed",
+                        UPLOADED.startOffset(),
+                        UPLOADED.endOffset(),
+                        UPLOADED.lastEpoch(),
+                        1);
+        TierCommit commit = new TierCommit.Publish(id, TierCommit.Publish.DELETED_TOPIC, next);
+        return apply(TierDecisions.commit(new CommitTiers(0, List.of(commit)), image, turn()))
+                .get(0)
+                .map(RejectedException::code);
     }
 
     @Test

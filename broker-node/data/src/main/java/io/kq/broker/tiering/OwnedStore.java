@@ -27,6 +27,12 @@ record OwnedStore(ObjectStore store, StoreOwnership ownership, Clock clock) impl
         store.delete(key);
     }
 
+    @Override
+    public boolean keepsVersions() throws ObjectStoreException {
+        requireOwned();
+        return store.keepsVersions();
+    }
+
     private void requireOwned() throws ObjectStoreException {
         Moment asked = Moment.of(clock);
         try {

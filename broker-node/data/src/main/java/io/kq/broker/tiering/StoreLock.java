@@ -11,8 +11,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Detects a bucket lock or retention policy. kq cannot use such a store: a change of its owner
- * deletes objects, and the owner's heartbeat overwrites one. Blocking.
+ * Detects a bucket lock or retention policy that refuses deletions. kq cannot use such a store: a
+ * change of its owner deletes objects, and the owner's heartbeat overwrites one. S3's Object Lock
+ * is no such lock, because it protects only versions. Blocking.
  */
 public record StoreLock(ObjectStore store) {
     /** Tells {@code kq server verify}, which writes nothing, what the owner has found. */

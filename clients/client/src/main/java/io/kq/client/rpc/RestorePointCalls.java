@@ -1,6 +1,7 @@
 package io.kq.client.rpc;
 
 import io.kq.client.admin.RestorePoint;
+import io.kq.v1.ListRemainingCopiesRequest;
 import io.kq.v1.ListRestorePointsRequest;
 import io.kq.v1.PurgeDeletedRecordsRequest;
 import io.kq.v1.RestorePointServiceGrpc;
@@ -31,10 +32,20 @@ public record RestorePointCalls(UnaryCalls calls) {
                 point.getPartialTopicsList());
     }
 
-    public CompletableFuture<Void> purgeDeletedRecords(String topic) {
+    public CompletableFuture<List<String>> purgeDeletedRecords(String topic, boolean force) {
         return calls.call(
                         RestorePointServiceGrpc.getPurgeDeletedRecordsMethod(),
-                        PurgeDeletedRecordsRequest.newBuilder().setTopic(topic).build())
-                .thenAccept(done -> {});
+                        PurgeDeletedRecordsRequest.newBuilder()
+                                .setTopic(topic)
+                                .setForce(force)
+                                .build())
+                .thenApply(response -> List.copyOf(response.getRemainingList()));
+    }
+
+    public CompletableFuture<List<String>> listRemainingCopies(String topic) {
+        return calls.call(
+                        RestorePointServiceGrpc.getListRemainingCopiesMethod(),
+                        ListRemainingCopiesRequest.newBuilder().setTopic(topic).build())
+                .thenApply(response -> List.copyOf(response.getRemainingList()));
     }
 }

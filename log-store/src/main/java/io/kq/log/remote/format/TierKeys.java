@@ -19,6 +19,9 @@ public record TierKeys(TopicIdPartition partition, long generation) {
     /** All tiers are under this prefix. */
     public static final String TOPICS = "topics/";
 
+    /** A reclaim moves another cluster's objects under this prefix. */
+    public static final String SET_ASIDE = "set-aside/";
+
     private static final String WRITER = "(0\\d{19})-(\\d{1,10})-[0-9a-f]{16}";
     private static final Pattern ENTRY =
             Pattern.compile("(0\\d{19})-" + WRITER + "\\.(?:batches|page)");

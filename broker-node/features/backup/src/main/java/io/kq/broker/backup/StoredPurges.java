@@ -57,26 +57,42 @@ public record StoredPurges(ObjectStore store) {
                             UUID.fromString(line.get(0)), Integer.parseInt(line.get(1)));
             starts.put(new TierKeys(id, Long.parseLong(line.get(2))), Long.parseLong(line.get(3)));
         }
+        List<String> first = lines.get(0);
         return new RecordPurge(
-                UUID.fromString(lines.get(0).get(0)), Long.parseLong(lines.get(0).get(1)), starts);
+                UUID.fromString(first.get(0)),
+                Long.parseLong(first.get(1)),
+                first.stream().skip(2).findFirst(),
+                starts);
     }
 
-    /** Merges it with the topic's earlier purges, so that each topic has one object. */
-    void add(RecordPurge purge, UUID name) throws ObjectStoreException {
+    /**
+     * Merges it with the same cluster's earlier purges of the topic, and replaces damaged ones.
+     * Those of other clusters stay apart, because a reclaim undoes them separately.
+     */
+    public void add(RecordPurge purge, UUID name) throws ObjectStoreException {
         String prefix = PREFIX + purge.topicId() + "/";
-        List<StoredObject> earlier = store.listAll(prefix);
-        Map<TierKeys, Long> starts = new HashMap<>(purge.startOffsets());
-        for (StoredObject object : earlier) {
-            read(object.key())
-                    .map(RecordPurge::startOffsets)
-                    .orElse(Map.of())
-                    .forEach((keys, start) -> starts.putIfAbsent(keys, start));
+        List<String> replaced = new ArrayList<>();
+        Map<TierKeys, Long> starts = new HashMap<>();
+        for (StoredObject object : store.listAll(prefix)) {
+            Optional<RecordPurge> earlier = read(object.key());
+            if (earlier.isEmpty() || earlier.get().clusterId().equals(purge.clusterId())) {
+                replaced.add(object.key());
+                earlier.map(RecordPurge::startOffsets)
+                        .orElse(Map.of())
+                        .forEach((keys, start) -> starts.merge(keys, start, Math::max));
+            }
         }
-        List<String> lines = new ArrayList<>(List.of(purge.topicId() + " " + purge.atMillis()));
+        starts.putAll(purge.startOffsets());
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                purge.topicId()
+                        + " "
+                        + purge.atMillis()
+                        + purge.clusterId().map(id -> " " + id).orElse(""));
         starts.forEach((keys, start) -> lines.add(line(keys, start)));
         store.put(prefix + name, ObjectContent.of(CheckedLines.encode(HEADER, lines)));
-        for (StoredObject object : earlier) {
-            store.delete(object.key());
+        for (String key : replaced) {
+            store.delete(key);
         }
     }
 
@@ -95,28 +111,43 @@ public record StoredPurges(ObjectStore store) {
         }
     }
 
-    /** Those that a point or backup may not reflect. */
-    public List<RecordPurge> since(ClusterBackup backup) throws ObjectStoreException {
-        List<RecordPurge> later = new ArrayList<>();
+    /** Those that are intact. */
+    public List<RecordPurge> all() throws ObjectStoreException {
+        List<RecordPurge> intact = new ArrayList<>();
         for (String key : keys()) {
-            read(key)
-                    .filter(purge -> purge.atMillis() + OVERLAP_MILLIS >= backup.takenAtMillis())
-                    .ifPresent(later::add);
+            read(key).ifPresent(intact::add);
         }
-        return later;
+        return intact;
     }
 
-    /** Undoes the purges of records that the backup's topics, also deleted ones, still have. */
+    /** Those that a point or backup may not reflect. */
+    public List<RecordPurge> since(ClusterBackup backup) throws ObjectStoreException {
+        return all().stream()
+                .filter(purge -> purge.atMillis() + OVERLAP_MILLIS >= backup.takenAtMillis())
+                .toList();
+    }
+
+    /** The later purges that are not known to be those of the backup's cluster. */
+    public List<RecordPurge> foreignTo(ClusterBackup backup) throws ObjectStoreException {
+        return since(backup).stream()
+                .filter(purge -> !purge.clusterId().equals(Optional.of(backup.clusterId())))
+                .toList();
+    }
+
+    /** Undoes the foreign purges of records that the backup's topics, also deleted ones, have. */
     public void limitTo(ClusterBackup backup, RandomSource random) throws ObjectStoreException {
         Map<TierKeys, Long> limits = new HashMap<>();
         for (var pointers : List.of(backup.tiers().pointers(), backup.tiers().kept().pointers())) {
             pointers.forEach((id, at) -> limits.put(TierKeys.of(id, at), at.startOffset()));
         }
-        for (RecordPurge purge : since(backup)) {
+        for (RecordPurge purge : foreignTo(backup)) {
             Map<TierKeys, Long> starts = new HashMap<>(purge.startOffsets());
             starts.replaceAll((keys, start) -> Math.min(start, limits.getOrDefault(keys, start)));
             if (!starts.equals(purge.startOffsets())) {
-                add(new RecordPurge(purge.topicId(), purge.atMillis(), starts), random.nextUuid());
+                add(
+                        new RecordPurge(
+                                purge.topicId(), purge.atMillis(), purge.clusterId(), starts),
+                        random.nextUuid());
             }
         }
     }

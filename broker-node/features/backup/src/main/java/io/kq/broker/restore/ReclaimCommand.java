@@ -3,6 +3,7 @@ package io.kq.broker.restore;
 import io.kq.broker.backup.StoredBackups;
 import io.kq.broker.backup.StoredPurges;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.tiering.RecordPurge;
 import io.kq.broker.tiering.StoreTakeover;
 import io.kq.broker.tiering.StoreTakeover.Owners;
 import io.kq.log.remote.ObjectContent;
@@ -12,8 +13,10 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.restore.RestoredCluster;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Topic;
+import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /**
  * {@code kq server reclaim}: gives the store back to this node's cluster after a restore took it
@@ -31,8 +33,6 @@ import java.util.stream.Collectors;
  * the same offsets, so it is moved aside. Blocking.
  */
 public final class ReclaimCommand {
-
-    private static final String SET_ASIDE = "set-aside/";
 
     private final StoppedNode node;
     private final ObjectStore store;
@@ -174,7 +174,7 @@ public final class ReclaimCommand {
                             + count
                             + " object(s) with records that this cluster does not have",
                     "add --allow-loss to move them to "
-                            + SET_ASIDE
+                            + TierKeys.SET_ASIDE
                             + ", where no cluster reads or deletes them");
         }
         outside.out()
@@ -182,28 +182,41 @@ public final class ReclaimCommand {
                         "  moves "
                                 + foreign.size()
                                 + " object(s) of the restored cluster to "
-                                + SET_ASIDE);
+                                + TierKeys.SET_ASIDE);
     }
 
-    /**
-     * A purge does not name its cluster, so one from after the backup can be this cluster's own.
-     */
     private void reportPurges(ClusterBackup backup) throws ObjectStoreException {
-        var purged = new StoredPurges(store).applyTo(backup).tiers().pointers();
-        Set<UUID> topicIds =
-                backup.tiers().pointers().entrySet().stream()
-                        .filter(at -> !at.getValue().equals(purged.get(at.getKey())))
-                        .map(at -> at.getKey().topicId())
-                        .collect(Collectors.toSet());
-        for (Topic topic : backup.topics()) {
-            if (topicIds.contains(topic.id())) {
-                outside.out()
-                        .println(
-                                "  undoes the purge of "
-                                        + topic.name()
-                                        + ", which is later than this cluster's last backup");
+        for (RecordPurge purge : new StoredPurges(store).foreignTo(backup)) {
+            String author =
+                    purge.clusterId()
+                            .map(id -> "cluster " + id)
+                            .orElse("an unknown cluster (repeat it if it was this one)");
+            for (Topic topic : backup.topics()) {
+                List<String> ends = undoneEnds(purge, topic, backup);
+                if (!ends.isEmpty()) {
+                    outside.out()
+                            .println(
+                                    "  undoes the purge of %s, by %s, up to partition:offset %s"
+                                            .formatted(
+                                                    topic.name(), author, String.join(" ", ends)));
+                }
             }
         }
+    }
+
+    private static List<String> undoneEnds(RecordPurge purge, Topic topic, ClusterBackup backup) {
+        List<String> ends = new ArrayList<>();
+        for (int index = 0; index < topic.partitions().size(); index++) {
+            TopicIdPartition id = new TopicIdPartition(topic.id(), index);
+            TierPointer pointer = backup.tiers().pointers().get(id);
+            if (pointer != null) {
+                long end = RecordPurge.endOf(TierKeys.of(id, pointer), List.of(purge));
+                if (end > pointer.startOffset()) {
+                    ends.add(index + ":" + end);
+                }
+            }
+        }
+        return ends;
     }
 
     /** One at a time, because each passes through the heap. */
@@ -212,7 +225,7 @@ public final class ReclaimCommand {
         progress.show(0, objects.size());
         for (int i = 0; i < objects.size(); i++) {
             StoredObject object = objects.get(i);
-            String copy = SET_ASIDE + object.key();
+            String copy = TierKeys.SET_ASIDE + object.key();
             int size = Math.toIntExact(object.sizeBytes());
             store.put(
                     copy,

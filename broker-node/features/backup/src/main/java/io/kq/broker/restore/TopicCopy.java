@@ -2,7 +2,9 @@ package io.kq.broker.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.kq.broker.backup.StoredPurges;
 import io.kq.broker.request.Retries;
+import io.kq.broker.tiering.RecordPurge;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.TierKeys;
@@ -17,7 +19,9 @@ import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -88,6 +92,7 @@ final class TopicCopy {
                             .toList(),
                     THREADS,
                     done -> {});
+            inheritPurges(tiers, copy, generation);
             return submit(new KeptTopicOperation.EndCopy(copy.id(), true));
         } catch (ObjectStoreException | RuntimeException failure) {
             // If this fails too, the next copy or the end of its period purges it.
@@ -100,17 +105,45 @@ final class TopicCopy {
 
     private UUID copy(RecoveredTier tier, KeptTopic copy, long generation)
             throws ObjectStoreException, InterruptedException {
-        TopicIdPartition id = new TopicIdPartition(copy.id(), tier.keys().partition().partition());
+        TierKeys keys = keysIn(copy, generation, tier);
         requireWanted(copy);
         LongConsumer onCopied =
                 bytes -> {
                     copiedBytes.addAndGet(bytes);
                     requireWanted(copy);
                 };
-        TierPointer pointer =
-                new TierCopy(store, new TierKeys(id, generation), copy.leaderEpoch(), onCopied)
-                        .of(tier);
-        return submit(new KeptTopicOperation.PartitionCopied(id, pointer));
+        TierPointer pointer = new TierCopy(store, keys, copy.leaderEpoch(), onCopied).of(tier);
+        return submit(new KeptTopicOperation.PartitionCopied(keys.partition(), pointer));
+    }
+
+    /**
+     * An object that a purge had yet to trim was copied whole, so the copy needs the same purge.
+     */
+    private void inheritPurges(List<RecoveredTier> tiers, KeptTopic copy, long generation)
+            throws ObjectStoreException {
+        StoredPurges stored = new StoredPurges(store);
+        List<RecordPurge> purges = stored.all();
+        Map<TierKeys, Long> ends = new HashMap<>();
+        for (RecoveredTier tier : tiers) {
+            long end = tier.pointer().isEmpty() ? 0 : RecordPurge.endOf(tier.keys(), purges);
+            if (end > tier.pointer().startOffset()) {
+                throw PointTopic.unusable("Records were purged during the copy. Repeat it.");
+            }
+            if (end > 0) {
+                ends.put(keysIn(copy, generation, tier), end);
+            }
+        }
+        if (!ends.isEmpty()) {
+            stored.add(
+                    RecordPurge.of(
+                            controller.image().cluster(), copy.id(), clock.epochMillis(), ends),
+                    random.nextUuid());
+        }
+    }
+
+    private static TierKeys keysIn(KeptTopic copy, long generation, RecoveredTier source) {
+        int partition = source.keys().partition().partition();
+        return new TierKeys(new TopicIdPartition(copy.id(), partition), generation);
     }
 
     private void requireWanted(KeptTopic copy) {

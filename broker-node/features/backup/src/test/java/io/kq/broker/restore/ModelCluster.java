@@ -238,8 +238,14 @@ final class ModelCluster implements AutoCloseable {
     }
 
     void purge(TopicModel topic) throws InterruptedException {
-        backup.purge(topic.name);
+        purge(topic, /* force= */ true);
+    }
+
+    /** Returns what the purge says stays. */
+    List<String> purge(TopicModel topic, boolean force) throws InterruptedException {
+        List<String> remaining = backup.purge(topic.name, force);
         topic.purgedEnd = startOf(topic);
+        return remaining;
     }
 
     void delete(TopicModel topic) {
@@ -251,10 +257,14 @@ final class ModelCluster implements AutoCloseable {
     }
 
     void undelete(TopicModel topic) {
-        RestoreTopic restore =
-                new RestoreTopic(topic.name, Optional.empty(), topic.name, 0, Map.of());
-        node.metadata.decide((image, turn) -> deletions.restore(restore, image, turn));
+        undeleteAs(topic.name, topic.name);
         topic.deleted = false;
+    }
+
+    /** The new topic is outside the model. */
+    void undeleteAs(String name, String newName) {
+        RestoreTopic restore = new RestoreTopic(name, Optional.empty(), newName, 0, Map.of());
+        node.metadata.decide((image, turn) -> deletions.restore(restore, image, turn));
     }
 
     /** Either way, the leader forgets what it has known. */

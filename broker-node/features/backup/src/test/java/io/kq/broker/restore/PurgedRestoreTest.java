@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.backup.StoredPurges;
+import io.kq.broker.tiering.RecordPurge;
 import io.kq.broker.tiering.StoreTakeover;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierKeys;
@@ -121,7 +122,30 @@ class PurgedRestoreTest {
         assertThat(lost.output.toString(UTF_8)).contains("undoes the purge of t,");
     }
 
-    /** Returns the key. */
+    @Test
+    void aReclaimKeepsTheClustersOwnPurge() throws IOException {
+        lost.run(0, LostCluster.EXECUTE);
+        StoredPurges purges = new StoredPurges(lost.store);
+        purges.add(purgeBy(lost.clusterOf(0), 12), new UUID(0, 1));
+        new StoreTakeover(lost.store).handTo("abandoned");
+        purges.add(purgeBy("abandoned", 40), new UUID(0, 2));
+
+        new ReclaimCommand(lost.node(0), Optional.of(lost.store), lost.surroundings())
+                .run(Set.of(Flag.EXECUTE, Flag.FORCE));
+
+        assertThat(purges.applyTo(lost.restored()).tiers().pointers().values())
+                .map(PurgedRestoreTest::offsets)
+                .containsExactly("12..30");
+        assertThat(lost.output.toString(UTF_8))
+                .containsOnlyOnce("undoes the purge")
+                .contains("of t, by cluster abandoned, up to partition:offset 0:40");
+    }
+
+    private static RecordPurge purgeBy(String clusterId, long endOffset) {
+        return new RecordPurge(FIRST.topicId(), 7, Optional.of(clusterId), Map.of(KEYS, endOffset));
+    }
+
+    /** In the format of 0.5.0, which names no cluster. Returns the key. */
     private String purge(TierKeys keys, long endOffset) {
         TopicIdPartition id = keys.partition();
         String line =

@@ -1,16 +1,27 @@
 package io.kq.broker.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.tiering.ManifestRebuild;
 import io.kq.log.remote.MemoryObjectStore;
 import io.kq.log.remote.MemoryObjectStore.Fault;
+import io.kq.log.remote.format.Manifest;
+import io.kq.log.remote.format.TierEntry;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.decision.KeptTopicDecisions;
+import io.kq.metadata.decision.PurgeTopic;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A purge erases its records within the documented time, and no others. */
+/** A purge erases its records within the documented time, and names those that stay. */
 @ExtendWith(QuietLog.class)
 class RecordPurgeTest {
     private static final Duration DEADLINE = Duration.ofMinutes(15);
@@ -131,6 +142,115 @@ class RecordPurgeTest {
         cluster.run(DEADLINE.multipliedBy(2));
         assertThat(cluster.purgedOffsetsInBucket(orders)).isEmpty();
         assertThat(cluster.node.tiering.copyProblems()).isEmpty();
+    }
+
+    @Test
+    void isRefusedUntilTheFormerTopicOfThatNameIsPurged() throws Exception {
+        cluster.delete(twoObjects(Map.of()));
+        TopicModel orders = twoObjects(Map.of());
+        cluster.deleteRecords(orders, 20);
+
+        assertRefused(orders, "kq topics purge orders");
+        assertThat(cluster.purge(orders, /* force= */ true))
+                .singleElement()
+                .asString()
+                .contains("deleted topic or copy 'orders'");
+
+        cluster.node.metadata.decide(
+                (image, turn) ->
+                        KeptTopicDecisions.purge(
+                                new PurgeTopic("orders", Optional.empty()), image));
+        assertThat(cluster.purge(orders, /* force= */ false)).isEmpty();
+        cluster.run(DEADLINE);
+        assertThat(cluster.purgedOffsetsInBucket(orders)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {"orders-old, Topic 'orders-old'", "secret, A topic that you may not describe"})
+    void isRefusedWhilePointsHaveAFormerTopicThatLivesUnderAnotherName(String name, String named)
+            throws Exception {
+        cluster.delete(twoObjects(Map.of()));
+        cluster.undeleteAs("orders", name);
+        TopicModel orders = twoObjects(Map.of());
+
+        assertRefused(orders, named + " was restored from 'orders'");
+    }
+
+    @Test
+    void anUnrelatedRestoredTopicIsNoObstacle() throws Exception {
+        TopicModel other = cluster.create("other", Map.of());
+        cluster.produce(other, 5, Duration.ZERO);
+        TopicModel orders = twoObjects(Map.of());
+        cluster.delete(other);
+        cluster.undelete(other);
+
+        assertThat(cluster.purge(orders, /* force= */ false)).isEmpty();
+    }
+
+    @Test
+    void isRefusedForACompactedTopicUnlessAllItsRecordsAreDeleted() throws Exception {
+        TopicModel state = twoObjects(Map.of("cleanup.policy", "compact"));
+        assertRefused(state, "tombstoned");
+
+        cluster.deleteRecords(state, 20);
+        assertThat(cluster.purge(state, /* force= */ false)).isEmpty();
+        cluster.run(DEADLINE);
+        assertThat(cluster.purgedOffsetsInBucket(state)).isEmpty();
+    }
+
+    @Test
+    void coversTheCopyFromBeforeTheBackupWasTurnedOff() throws Exception {
+        TopicModel orders = twoObjects(Map.of());
+        long before = cluster.now();
+        cluster.configure(orders, "remote.backup.enable", Optional.of("false"));
+
+        purgeTo(orders, 13);
+
+        PointTopic point = PointTopic.find(bucket, "orders", before);
+        assertThat(point.point().tiers().pointers().get(cluster.node.metadata.id("orders")))
+                .returns(13L, TierPointer::startOffset);
+        cluster.run(DEADLINE);
+        assertThat(cluster.purgedOffsetsInBucket(orders)).isEmpty();
+    }
+
+    @Test
+    void namesTheOldVersionsOfTheBucket() throws Exception {
+        TopicModel orders = twoObjects(Map.of());
+        bucket.keepVersions();
+
+        assertThat(cluster.purge(orders, /* force= */ false))
+                .singleElement()
+                .asString()
+                .contains("old versions", "Object Lock");
+    }
+
+    @Test
+    void aRebuildPrefersTheWholeObjectToItsTrimmedCopyIfItNeedsIt() throws Exception {
+        TopicModel orders = twoObjects(Map.of());
+        TopicIdPartition id = cluster.node.metadata.id("orders");
+        TierPointer before = cluster.node.metadata.image().tiers().pointer(id).orElseThrow();
+        String key = cluster.objectsWith(orders, 0).get(0);
+        byte[] whole = bucket.bytes(key);
+        purgeTo(orders, 3);
+        cluster.run(DEADLINE);
+        bucket.overwrite(key, whole);
+
+        for (long start : new long[] {0, 3}) {
+            Manifest rebuilt =
+                    ManifestRebuild.run(
+                            bucket, TierKeys.of(id, before), "orders", before.startingAt(start));
+            assertThat(rebuilt.entries()).map(TierEntry::baseOffset).containsExactly(start, 10L);
+            assertThat(rebuilt.entries()).noneMatch(TierEntry::isHole);
+        }
+    }
+
+    private void assertRefused(TopicModel topic, String reason) throws IOException {
+        assertThatThrownBy(() -> cluster.purge(topic, /* force= */ false))
+                .isInstanceOf(RejectedException.class)
+                .hasMessageContainingAll("Nothing was purged", reason);
+        assertThat(bucket.listAll("purges/")).isEmpty();
     }
 
     /** Each has two batches of five records, and a point lists them that stays for a day. */

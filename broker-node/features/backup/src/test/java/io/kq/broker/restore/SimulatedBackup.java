@@ -65,18 +65,18 @@ final class SimulatedBackup implements CutSource {
         catalog.step(writer.step());
     }
 
-    void purge(String topic) throws InterruptedException {
+    List<String> purge(String topic, boolean force) throws InterruptedException {
         PurgeWriter.TierStarts tiers =
                 (image, starts) ->
                         CompletableFuture.completedFuture(
                                 node.await(node.tiering.advanceStarts(image, starts)));
-        new PurgeWriter(
+        return new PurgeWriter(
                         this,
                         tiers,
                         new StoredPurges(node.tiering.ownedStore()),
                         node.clock,
                         node.random)
-                .purge(topic);
+                .purge(topic, force, other -> !other.startsWith("secret"));
     }
 
     private void setPins(PointPins pins) {

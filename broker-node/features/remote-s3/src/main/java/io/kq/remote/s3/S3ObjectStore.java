@@ -39,6 +39,7 @@ final class S3ObjectStore implements ObjectStore {
     static final int CRC_BYTES_MIN = 1 << 20;
 
     private static final String GET = "s3:GetObject";
+    private static final String VERSION_PROBE = "version-probe";
     private static final int READER_COUNT = 4;
 
     /** A listing shows neither a restored copy nor the access tier of Intelligent-Tiering. */
@@ -262,6 +263,17 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws ObjectStoreException {
+        var unused = deleteLeavesVersion(key);
+    }
+
+    /** GetBucketVersioning would need a further permission. */
+    @Override
+    public boolean keepsVersions() throws ObjectStoreException {
+        put(VERSION_PROBE, ObjectContent.of(new byte[1]));
+        return deleteLeavesVersion(VERSION_PROBE);
+    }
+
+    private boolean deleteLeavesVersion(String key) throws ObjectStoreException {
         DeleteObjectRequest request =
                 DeleteObjectRequest.builder()
                         .bucket(bucket.name())
@@ -270,13 +282,14 @@ final class S3ObjectStore implements ObjectStore {
                         .build();
         S3Client client = connection.client();
         try {
-            client.deleteObject(request);
+            return Boolean.TRUE.equals(client.deleteObject(request).deleteMarker());
         } catch (RuntimeException e) {
             ObjectStoreException failure = failures.of(e, "s3:DeleteObject", key, 0);
             // Google Cloud Storage reports a missing object.
             if (failure.kind() != Kind.NOT_FOUND) {
                 throw failure;
             }
+            return false;
         }
     }
 

@@ -54,6 +54,7 @@ final class MockS3 implements AutoCloseable {
     final Queue<HttpHandler> faults = new ConcurrentLinkedQueue<>();
 
     volatile Crc crc = Crc.ENFORCED;
+    volatile boolean versioned;
 
     private final ExecutorService threads = Threads.refusing("mock-s3", 8, 100);
     private final HttpServer server;
@@ -99,7 +100,9 @@ final class MockS3 implements AutoCloseable {
         } else if (exchange.getRequestMethod().equals("PUT")) {
             put(exchange, path.get(1), body);
         } else if (exchange.getRequestMethod().equals("DELETE")) {
-            objects.remove(path.get(1));
+            if (objects.remove(path.get(1)) != null && versioned) {
+                exchange.getResponseHeaders().set("x-amz-delete-marker", "true");
+            }
             respond(exchange, 204, new byte[0]);
         } else {
             get(exchange, path.get(1));

@@ -55,6 +55,14 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void aDeleteMarkerShowsThatTheBucketKeepsVersions() throws IOException {
+        assertThat(store.keepsVersions()).isFalse();
+        server.versioned = true;
+        assertThat(store.keepsVersions()).isTrue();
+        assertThat(server.objects).isEmpty();
+    }
+
+    @Test
     void staysBelowItsPrefix() throws IOException {
         server.objects.put("some/prefix2/a", new byte[1]);
         server.objects.put("some/prefix/", new byte[0]);

@@ -204,6 +204,10 @@ final class AccessTable {
                 RestorePointServiceGrpc.getPurgeDeletedRecordsMethod(),
                 Operation.DELETE_RECORDS,
                 request -> request.getTopic());
+        topic(
+                RestorePointServiceGrpc.getListRemainingCopiesMethod(),
+                Operation.DELETE_RECORDS,
+                request -> request.getTopic());
         cluster(UpgradeServiceGrpc.getUpgradeMetadataMethod(), ALTER_CLUSTER);
         cluster(ClusterServiceGrpc.getDrainBrokerMethod(), ALTER_CLUSTER);
         cluster(ClusterServiceGrpc.getResumeBrokerMethod(), ALTER_CLUSTER);

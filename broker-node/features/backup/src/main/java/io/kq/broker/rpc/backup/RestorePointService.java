@@ -15,6 +15,8 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.v1.ListRemainingCopiesRequest;
+import io.kq.v1.ListRemainingCopiesResponse;
 import io.kq.v1.ListRestorePointsRequest;
 import io.kq.v1.ListRestorePointsResponse;
 import io.kq.v1.PurgeDeletedRecordsRequest;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Predicate;
 
 /** The gRPC service for the cluster backup. */
 public final class RestorePointService extends RestorePointServiceImplBase {
@@ -48,41 +51,82 @@ public final class RestorePointService extends RestorePointServiceImplBase {
     public void purgeDeletedRecords(
             PurgeDeletedRecordsRequest request,
             StreamObserver<PurgeDeletedRecordsResponse> observer) {
-        String topic = request.getTopic();
         Answers.unary(
-                observer, () -> purge(Access.current().context(), topic), response -> response);
+                observer,
+                () -> purge(Access.current().context(), request),
+                remaining ->
+                        PurgeDeletedRecordsResponse.newBuilder()
+                                .addAllRemaining(remaining)
+                                .build());
     }
 
-    private CompletableFuture<PurgeDeletedRecordsResponse> purge(
-            RequestContext context, String topic) {
-        Resource resource = Resource.topic(topic);
+    private CompletableFuture<List<String>> purge(
+            RequestContext context, PurgeDeletedRecordsRequest request) {
+        Resource resource = Resource.topic(request.getTopic());
         context.require(Operation.DELETE_RECORDS, resource);
         Store target = store.orElseThrow(PurgeWriter::noBackup);
+        String detail = "purge from the restore points" + (request.getForce() ? ", forced" : "");
         return context.audited(
-                new Change(
-                        Operation.DELETE_RECORDS,
-                        List.of(resource),
-                        () -> "purge from the restore points",
-                        false),
-                () -> {
-                    try {
-                        return CompletableFuture.supplyAsync(
-                                () -> write(target, topic), target.executor());
-                    } catch (RejectedExecutionException full) {
-                        throw new RejectedException(
-                                ErrorCode.NOT_READY, "Too many purges are waiting.");
-                    }
-                });
+                new Change(Operation.DELETE_RECORDS, List.of(resource), () -> detail, false),
+                () ->
+                        run(
+                                target,
+                                purges ->
+                                        purges.purge(
+                                                request.getTopic(),
+                                                request.getForce(),
+                                                mayName(context))));
     }
 
-    private static PurgeDeletedRecordsResponse write(Store target, String topic) {
+    @Override
+    public void listRemainingCopies(
+            ListRemainingCopiesRequest request,
+            StreamObserver<ListRemainingCopiesResponse> observer) {
+        Answers.unary(
+                observer,
+                () -> remaining(Access.current().context(), request.getTopic()),
+                remaining ->
+                        ListRemainingCopiesResponse.newBuilder()
+                                .addAllRemaining(remaining)
+                                .build());
+    }
+
+    private CompletableFuture<List<String>> remaining(RequestContext context, String topic) {
+        context.require(Operation.DELETE_RECORDS, Resource.topic(topic));
+        return run(
+                store.orElseThrow(RestorePointService::noStore),
+                purges -> purges.remainingCopies(topic, mayName(context)));
+    }
+
+    private static Predicate<String> mayName(RequestContext context) {
+        return topic -> context.mayDescribe(Resource.topic(topic));
+    }
+
+    private interface PurgeTask {
+        List<String> run(PurgeWriter purges) throws InterruptedException;
+    }
+
+    private static CompletableFuture<List<String>> run(Store target, PurgeTask task) {
         try {
-            target.purges().purge(topic);
-            return PurgeDeletedRecordsResponse.getDefaultInstance();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RejectedException(ErrorCode.NOT_READY, "The node is stopping.");
+            return CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            return task.run(target.purges());
+                        } catch (InterruptedException e) {
+                            Thread.currentThread().interrupt();
+                            throw new RejectedException(
+                                    ErrorCode.NOT_READY, "The node is stopping.");
+                        }
+                    },
+                    target.executor());
+        } catch (RejectedExecutionException full) {
+            throw new RejectedException(ErrorCode.NOT_READY, "Too many purges are waiting.");
         }
+    }
+
+    private static RejectedException noStore() {
+        return new RejectedException(
+                ErrorCode.FAILED_PRECONDITION, "remote.storage.url is not set on this node.");
     }
 
     @Override
