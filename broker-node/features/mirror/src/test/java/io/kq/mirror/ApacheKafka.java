@@ -92,6 +92,10 @@ final class ApacheKafka implements AutoCloseable {
         assertThat(processes.getFirst().isAlive()).as("Kafka runs in " + directory).isTrue();
     }
 
+    void killZooKeeper() {
+        processes.removeLast().destroyForcibly().onExit().join();
+    }
+
     private String settings() {
         String listeners = "CLIENT://127.0.0.1:" + port + ",BROKER://127.0.0.1:" + (port + 1);
         String quorum =

@@ -228,4 +228,35 @@ class FaultyLinkScenario {
             back.run(new MirrorCommand.Delete(true));
         }
     }
+
+    @Test
+    void aSourceThatHasLostItsControllerIsNotPromotedFrom() throws Exception {
+        try (KafkaCluster north = KafkaCluster.start(directory.resolve("north"), 3);
+                Side side = Side.of(north)) {
+            side.admin()
+                    .createTopics(List.of(new NewTopic("headless", Map.of(0, List.of(0)))))
+                    .all()
+                    .get();
+            side.write("headless", "a");
+            side.writeFile(directory, "headless");
+            Operator operator = new Operator(admin, "headless");
+            operator.create(MirrorSelection.ofTopics("headless"));
+            operator.awaitEnd("headless", 1);
+            assertThat(operator.verify()).noneMatch(line -> line.contains("controller"));
+
+            north.stopWithoutDraining(List.of(1, 2));
+
+            eventually(
+                    "the sync reports it",
+                    Duration.ofMinutes(2),
+                    () -> operator.describe().problems().toString().contains("its controller"));
+            assertThatThrownBy(
+                            () ->
+                                    operator.run(
+                                            new MirrorCommand.Promote(
+                                                    List.of(), false, Duration.ofSeconds(1))))
+                    .hasMessageContaining("does not reach its controller");
+            operator.run(new MirrorCommand.Delete(true));
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.kq.mirror;
 
 import static io.kq.runtime.Eventually.eventually;
+import static java.util.Objects.requireNonNull;
 import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
 import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,12 +9,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.KqAdmin;
+import io.kq.mirror.source.ControllerContact;
+import io.kq.mirror.source.Source;
+import io.kq.mirror.source.SourceCluster;
+import io.kq.mirror.work.Cancellation;
 import io.kq.protocol.mirror.MirrorCommand;
 import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.mirror.MirrorSelection.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,8 +95,21 @@ class KafkaSourceScenario {
                     if (version.startsWith("4.")) {
                         stopAlone(source, app, target, new Operator(admin, "local"));
                     }
+                    assertThat(probe("old")).containsExactly(ControllerContact.CONFIRMED);
+                    assertThat(probe("tenant")).containsExactly(ControllerContact.CONFIRMED);
+                    if (kafka.usesZooKeeper()) {
+                        kafka.killZooKeeper();
+                        assertThat(probe("old")).containsExactly(ControllerContact.CUT_OFF);
+                    }
                 }
             }
+        }
+    }
+
+    private Collection<ControllerContact> probe(String mirror) {
+        try (Source source = new Source(directory, mirror, new Cancellation())) {
+            SourceCluster.Topic orders = requireNonNull(source.cluster().topics().get("orders"));
+            return source.controllerContacts(List.of(orders)).values();
         }
     }
 
