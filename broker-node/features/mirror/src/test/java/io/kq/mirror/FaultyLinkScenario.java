@@ -238,7 +238,7 @@ class FaultyLinkScenario {
                     .all()
                     .get();
             side.write("headless", "a");
-            side.writeFile(directory, "headless");
+            side.writeFile(directory, "headless", "request.timeout.ms=3000");
             Operator operator = new Operator(admin, "headless");
             operator.create(MirrorSelection.ofTopics("headless"));
             operator.awaitEnd("headless", 1);
@@ -248,7 +248,7 @@ class FaultyLinkScenario {
 
             eventually(
                     "the sync reports it",
-                    Duration.ofMinutes(2),
+                    Duration.ofMinutes(1),
                     () -> operator.describe().problems().toString().contains("its controller"));
             assertThatThrownBy(
                             () ->

@@ -148,9 +148,7 @@ final class SyncLoop implements Worker.Loop {
         // The source would log each denied probe of a mirror that has no rights on the cluster.
         boolean probes = full || !problems.isEmpty() || !round.skips(Part.ACLS);
         if (probes && !status.isSourceCurrent(round)) {
-            // Its ACLs and configs may undo newer ones. Its offsets only repeat work.
-            syncGroups(round);
-            return round.report().differences();
+            return syncFromStaleSource(round);
         }
         if (!link.isFinished()) {
             if (full || !problems.isEmpty()) {
@@ -186,6 +184,17 @@ final class SyncLoop implements Worker.Loop {
                                                                         partition)
                                                                 .orElse("")
                                                         + " 'kq mirror resume' clears this."));
+        return round.report().differences();
+    }
+
+    /** Its ACLs and configs may undo newer ones. Its offsets can only repeat work. */
+    private List<String> syncFromStaleSource(Round round) {
+        try {
+            syncGroups(round);
+        } catch (SourceException e) {
+            source.close();
+            round.report().differs(e.getMessage());
+        }
         return round.report().differences();
     }
 

@@ -71,6 +71,7 @@ public final class SchemaGate {
         clearedEnd = 0;
         pending = null;
         blocked = null;
+        unpolledNanos = OptionalLong.empty();
         withheld = null;
     }
 

@@ -204,6 +204,23 @@ class SchemaGateTest {
     }
 
     @Test
+    void anOutageOfTheSourcesLeaderIsNoneOfItsRegistry() {
+        BatchBytes batch = withHeader(0, "trace", TEXT);
+        admit(having(), 1, batch);
+
+        gate.reset();
+
+        assertThat(
+                        gate.admit(
+                                List.of(batch),
+                                0,
+                                1,
+                                having(),
+                                NOW + Duration.ofMinutes(1).toNanos()))
+                .isEmpty();
+    }
+
+    @Test
     void aFetchAsksForLittleMoreThanWhatMayPass() {
         BatchBytes first = withHeader(0, "trace", TEXT);
         admit(having(), 100, first, withHeader(1, "trace", TEXT));
