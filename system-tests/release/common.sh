@@ -20,7 +20,8 @@ choose_release() {
     0.2.0) release_commit=69bc52e2 ;;
     0.3.0) release_commit=183cc229 ;;
     0.4.0) release_commit=fd154c69 ;;
-    *) refuse "'$1' is not a release" "name 0.1.0, 0.2.0, 0.3.0 or 0.4.0" ;;
+    0.5.0) release_commit=23a0b86b8 ;;
+    *) refuse "'$1' is not a release" "name one of 0.1.0 to 0.5.0" ;;
   esac
 }
 

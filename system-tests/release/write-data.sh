@@ -11,6 +11,7 @@
 #   tiered/data, tiered/bucket    from 0.3.0: a killed node with tiers and a queue, and its bucket (write-tiered-data.sh)
 #   backed-up/data, .../bucket    from 0.4.0: the same with restore points, jobs, user groups and mirrors (write-backed-up-data.sh)
 #   deleted/data, .../bucket      from 0.4.0: the same with a deleted topic that does not expire (write-deleted-data.sh)
+#   separate/data, .../bucket     from 0.5.0: the same with metadata.dir, a purge, held jobs and copied access rules (write-separate-data.sh)
 set -euo pipefail
 # shellcheck source=system-tests/release/common.sh
 . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -173,7 +174,16 @@ if [[ $1 != 0.[123].0 ]]; then
   states+=(backed-up deleted)
 fi
 
-if grep -rlF "$work" "${states[@]}"; then refuse "these files name the directory $work" "leave them out of the archive"; fi
+if [[ $1 != 0.[1234].0 ]]; then
+  # shellcheck source=system-tests/release/write-separate-data.sh
+  . "$root/system-tests/release/write-separate-data.sh"
+  states+=(separate)
+fi
+
+# The two excluded files record where the volumes were mounted, which may change.
+if grep -rlF --exclude=metadata-{location,owner} "$work" "${states[@]}"; then
+  refuse "these files name the directory $work" "leave them out of the archive"
+fi
 mkdir -p "${archive%/*}"
 jar --create --no-manifest --file "$archive" "${states[@]}"
 echo "wrote $archive"

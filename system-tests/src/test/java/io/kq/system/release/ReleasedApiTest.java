@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 public class ReleasedApiTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"8bd07945", "69bc52e2", "183cc229", "fd154c69"})
+    @ValueSource(strings = {"8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8"})
     void everyReleasedTypeKeepsItsSignatures(String release) throws IOException {
         Map<String, Set<String>> api =
                 ApiSignatures.read(

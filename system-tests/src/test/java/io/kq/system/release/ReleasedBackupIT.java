@@ -18,11 +18,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node of version 0.4.0 with the continuous backup was killed, and this version takes over, with
+ * A node of a release with the continuous backup was killed, and this version takes over, with
  * or without its disk. {@code write-backed-up-data.sh} and {@code write-deleted-data.sh} in {@code
  * system-tests/release} describe the states.
  */
@@ -60,9 +61,10 @@ class ReleasedBackupIT {
         }
     }
 
-    @Test
-    void jobsMirrorsAndUserGroupsContinueWhereTheReleaseStopped() throws IOException {
-        ReleasedState released = unpack("backed-up");
+    @ParameterizedTest
+    @ValueSource(strings = {"fd154c69", "23a0b86b8"})
+    void jobsMirrorsAndUserGroupsContinueWhereTheReleaseStopped(String release) throws IOException {
+        ReleasedState released = unpack(release, "backed-up");
         released.copyData("data", node);
         startWithSource(released);
 
@@ -80,9 +82,10 @@ class ReleasedBackupIT {
         assertOnlyMembersOfTheGroupRead();
     }
 
-    @Test
-    void clusterIsRestoredToAnEarlierPointOfTheRelease() throws IOException {
-        ReleasedState released = unpack("backed-up");
+    @ParameterizedTest
+    @ValueSource(strings = {"fd154c69", "23a0b86b8"})
+    void clusterIsRestoredToAnEarlierPointOfTheRelease(String release) throws IOException {
+        ReleasedState released = unpack(release, "backed-up");
         String time = Files.readString(released.directory().resolve("earlier-point.txt")).strip();
         node.writeConfigFile();
         // Without --force, the command watches the former owner's heartbeat for 30 s.
@@ -93,19 +96,24 @@ class ReleasedBackupIT {
 
         released.assertOutputs(kq, command -> !command.startsWith("cluster id"));
         assertThat(records("events")).hasSize(100);
-        // A point has a queue's start offset, so the job that was accepted beyond it runs again.
-        assertThat(work(5))
+        // A point of 0.4.0 has only a queue's start offset, so the job accepted beyond it runs again.
+        List<String> ordered =
+                release.equals("fd154c69")
+                        ? List.of("accepted", "second", "third")
+                        : List.of("second", "third");
+        assertThat(work(2 + ordered.size()))
                 .containsSubsequence("due", "behind-due")
-                .containsSubsequence("accepted", "second", "third");
+                .containsSubsequence(ordered);
         assertDistantJobBlocksItsKey();
         assertOnlyTheActiveMirrorCopies();
         // Its retention starts again in a restored cluster.
         assertDeletedTopicIsRestored();
     }
 
-    @Test
-    void topicThatTheReleaseDeletedIsRestored() throws IOException {
-        ReleasedState released = unpack("deleted");
+    @ParameterizedTest
+    @ValueSource(strings = {"fd154c69", "23a0b86b8"})
+    void topicThatTheReleaseDeletedIsRestored(String release) throws IOException {
+        ReleasedState released = unpack(release, "deleted");
         released.copyData("data", node);
         startAndAwaitHealthy();
 
@@ -163,8 +171,8 @@ class ReleasedBackupIT {
         return Shell.in(directory).against(cluster).run("KQ_USER=" + user + " " + consume);
     }
 
-    private ReleasedState unpack(String state) throws IOException {
-        ReleasedState released = ReleasedState.unpack("fd154c69", state, directory);
+    private ReleasedState unpack(String release, String state) throws IOException {
+        ReleasedState released = ReleasedState.unpack(release, state, directory);
         node.set("remote.storage.url", released.directory().resolve("bucket").toUri().toString());
         node.set("remote.upload.interval", "200ms");
         return released;

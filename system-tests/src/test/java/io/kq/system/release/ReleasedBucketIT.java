@@ -47,7 +47,7 @@ class ReleasedBucketIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"183cc229", "fd154c69"})
+    @ValueSource(strings = {"183cc229", "fd154c69", "23a0b86b8"})
     void tiersAndQueuesContinueWhereTheReleaseStopped(String release) throws IOException {
         ReleasedState released = unpack(release);
         released.copyData("data", node);
@@ -66,7 +66,7 @@ class ReleasedBucketIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"183cc229", "fd154c69"})
+    @ValueSource(strings = {"183cc229", "fd154c69", "23a0b86b8"})
     void clusterIsRestoredFromTheBucketOfTheRelease(String release) throws IOException {
         ReleasedState released = unpack(release);
         node.writeConfigFile();
@@ -75,11 +75,14 @@ class ReleasedBucketIT {
         assertThat(restored.exitCode()).as(restored.err()).isZero();
         startAndAwaitHealthy();
 
-        // A restored cluster has a new id. Of a queue, the release saved only the start offset.
+        // A restored cluster has a new id. Before 0.5.0, a backup had only a queue's start offset.
         released.assertOutputs(
                 kq, command -> !command.matches("(cluster id|dead-letters|groups .* workers) .*"));
-        assertThat(work("--max-messages 4"))
-                .containsExactly("released", "accepted-out-of-order", "waiting", "redriven");
+        List<String> unfinished =
+                release.equals("23a0b86b8")
+                        ? List.of("released", "waiting", "redriven")
+                        : List.of("released", "accepted-out-of-order", "waiting", "redriven");
+        assertThat(work("--max-messages " + unfinished.size())).isEqualTo(unfinished);
         String ledger = "consume ledger --from-beginning --until-end --isolation-level ";
         assertThat(lines(ledger + "read_committed")).containsExactly("committed-1", "committed-2");
         assertThat(lines(ledger + "read_uncommitted")).endsWith("aborted");

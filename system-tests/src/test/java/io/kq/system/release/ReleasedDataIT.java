@@ -52,7 +52,7 @@ class ReleasedDataIT {
     private EmbeddedCli kq;
 
     static Stream<String> releases() {
-        List<String> releases = List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69");
+        List<String> releases = List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8");
         return releases.stream().skip(Seeds.isQuick() ? releases.size() - 1 : 0);
     }
 
@@ -84,9 +84,10 @@ class ReleasedDataIT {
         startAndAwaitHealthy();
         released.assertOutputs(kq, command -> true);
         assertBrokerOverrideAndNewWrites();
+        boolean isOn = release.equals("23a0b86b8");
         assertThat(kq.output("configs", "--describe", "--broker=0", "--all"))
-                .as("an upgraded cluster opts in")
-                .contains("disk.stall.fencing.enable=false", "disk.slow.demotion.enable=false");
+                .as("an upgraded cluster keeps the defaults of its release")
+                .contains("disk.stall.fencing.enable=" + isOn, "disk.slow.demotion.enable=" + isOn);
         assertThat(node.stop()).isEqualTo(NodeProcess.STOPPED);
         kq.output("inspect", node.dataDirectory().toString(), "--verify");
     }

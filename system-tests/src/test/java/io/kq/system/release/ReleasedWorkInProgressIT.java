@@ -48,7 +48,7 @@ class ReleasedWorkInProgressIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"69bc52e2", "183cc229", "fd154c69"})
+    @ValueSource(strings = {"69bc52e2", "183cc229", "fd154c69", "23a0b86b8"})
     void thisVersionFinishesWhatTheReleaseBegan(String release) throws Exception {
         NodeProcess first = cluster.node(0);
         ReleasedState released = ReleasedState.unpack(release, "busy", directory);
