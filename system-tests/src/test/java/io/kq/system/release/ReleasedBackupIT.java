@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A node of a release with the continuous backup was killed, and this version takes over, with
- * or without its disk. {@code write-backed-up-data.sh} and {@code write-deleted-data.sh} in {@code
+ * A node of a release with the continuous backup was killed, and this version takes over, with or
+ * without its disk. {@code write-backed-up-data.sh} and {@code write-deleted-data.sh} in {@code
  * system-tests/release} describe the states.
  */
 @Tag("slow")
@@ -96,7 +96,8 @@ class ReleasedBackupIT {
 
         released.assertOutputs(kq, command -> !command.startsWith("cluster id"));
         assertThat(records("events")).hasSize(100);
-        // A point of 0.4.0 has only a queue's start offset, so the job accepted beyond it runs again.
+        // A point of 0.4.0 has only a queue's start offset, so the job accepted beyond it runs
+        // again.
         List<String> ordered =
                 release.equals("fd154c69")
                         ? List.of("accepted", "second", "third")

@@ -52,7 +52,8 @@ class ReleasedDataIT {
     private EmbeddedCli kq;
 
     static Stream<String> releases() {
-        List<String> releases = List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8");
+        List<String> releases =
+                List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8");
         return releases.stream().skip(Seeds.isQuick() ? releases.size() - 1 : 0);
     }
 

@@ -119,7 +119,8 @@ class ReleasedPromisesIT {
         for (String command :
                 List.of("acls --list", "users list", "configs --describe --entity-type users")) {
             eventually(
-                    "erin leaves " + command, () -> !lines(kq, command).toString().contains("erin"));
+                    "erin leaves " + command,
+                    () -> !lines(kq, command).toString().contains("erin"));
         }
         String group = "configs --describe --entity-type groups --entity-name shipping";
         eventually("the config is gone", () -> !lines(kq, group).toString().contains("limit=3"));

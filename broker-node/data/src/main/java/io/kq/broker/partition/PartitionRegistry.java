@@ -155,10 +155,14 @@ public final class PartitionRegistry implements AutoCloseable {
                     }
                     if (begun) {
                         memories.tick(hosted, applied, around.clock().nanoTime());
-                        guard.tick(applied, () -> deletions.withPending(hosted.keySet()));
+                        saveSeenMetadata();
                     }
                     tick();
                 });
+    }
+
+    private void saveSeenMetadata() {
+        guard.saveIfChanged(applied, () -> deletions.withPending(hosted.keySet()));
     }
 
     private void tick(TopicIdPartition id, HostedPartition here) {
@@ -426,6 +430,8 @@ public final class PartitionRegistry implements AutoCloseable {
         here.opened(log, config);
         if (begun) {
             guard.checkEpoch(log, applied);
+            // At once: after a crash, a new log that no save lists could only be set aside.
+            saveSeenMetadata();
         }
         reapply(id, here);
     }

@@ -215,7 +215,7 @@ final class RollbackGuard {
      * Saves in the background if a topic has changed. Other changes wait for the shutdown, so an
      * idle node does not write, and snapshots of its volumes may be moments apart.
      */
-    void tick(MetadataImage image, Supplier<Set<TopicIdPartition>> replicas) {
+    void saveIfChanged(MetadataImage image, Supplier<Set<TopicIdPartition>> replicas) {
         if (!admitted || refused || saveInProgress || !differs(image, saving)) {
             return;
         }

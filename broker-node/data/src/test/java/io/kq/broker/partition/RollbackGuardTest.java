@@ -126,7 +126,7 @@ class RollbackGuardTest implements DiskHistory {
         RollbackGuard guard = start();
         MetadataImage snapshot = image;
         idle(5);
-        guard.tick(image, () -> Set.of(LOG));
+        guard.saveIfChanged(image, () -> Set.of(LOG));
         return snapshot;
     }
 
