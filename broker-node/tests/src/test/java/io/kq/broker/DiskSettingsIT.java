@@ -19,12 +19,15 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
@@ -41,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskSettingsIT {
 
     private static final String TOPIC = "t";
+    private static final int FOLLOWER = 1;
     private static final int SICK_NODE = 2;
 
     /** Far above the other nodes' probes, also on a busy machine. */
@@ -55,7 +59,7 @@ class DiskSettingsIT {
     void start(@TempDir Path directory) throws Exception {
         cluster = KafkaCluster.start(directory, 3, "disk.stall.timeout=10m");
         admin = cluster.admin();
-        admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(0, 1, SICK_NODE)))))
+        admin.createTopics(List.of(new NewTopic(TOPIC, Map.of(0, List.of(0, FOLLOWER, SICK_NODE)))))
                 .all()
                 .get();
         eventually("a full ISR", this::isInSync);
@@ -92,16 +96,40 @@ class DiskSettingsIT {
     }
 
     @Test
-    void aSlowNodeReturnsWithoutDemotion() throws Exception {
+    void aSlowNodeStandsInForAStoppingOneAndReturnsWithoutDemotion() throws Exception {
         var unused =
                 slowDisk.scheduleWithFixedDelay(
                         this::completeProbe, 0, SLOW_PROBE.toMillis(), TimeUnit.MILLISECONDS);
         eventually("the node has left the ISR", Duration.ofMinutes(3), () -> !isInSync());
         eventually("the disk is reported", () -> findings().contains("directory_slow"));
 
+        stopAFollowerWhileWriting();
+        cluster.startNode(FOLLOWER);
+        eventually("the node has left the ISR again", () -> !isInSync());
+
         set(DiskKeys.SLOW_DEMOTION, "false");
 
         eventually("the node is back", this::isInSync);
+    }
+
+    /** Without retries, so that a single rejected write fails the test. */
+    private void stopAFollowerWhileWriting() throws Exception {
+        try (KafkaProducer<byte[], byte[]> producer =
+                cluster.producer(
+                        Map.of("retries", "0", "enable.idempotence", "false", "linger.ms", "0"))) {
+            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(TOPIC, new byte[1]);
+            producer.send(record).get();
+            CompletableFuture<Void> stopped =
+                    CompletableFuture.runAsync(() -> cluster.stopNode(FOLLOWER));
+            try {
+                while (!stopped.isDone()) {
+                    producer.send(record).get();
+                }
+            } finally {
+                stopped.join();
+            }
+            producer.send(record).get();
+        }
     }
 
     private void completeProbe() {

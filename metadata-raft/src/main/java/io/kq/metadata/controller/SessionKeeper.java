@@ -249,7 +249,7 @@ final class SessionKeeper {
 
     /**
      * A broker that wants to stop hands over first (rule 30). What it is the last to have it leads
-     * until it goes.
+     * until it goes. It also waits for a demoted broker to take its place in the ISRs.
      */
     private boolean mayShutDown(BrokerImage broker, BrokerSession session) {
         if (broker.fenced()) {
@@ -263,7 +263,7 @@ final class SessionKeeper {
         if (!handedOver) {
             shutDown(session);
         }
-        return handedOver;
+        return handedOver && !decisions.awaitsDemoted(broker.id(), tenure.image());
     }
 
     boolean defersIsrProposalsOf(int brokerId) {

@@ -160,7 +160,8 @@ public final class BrokerDecisions {
     /**
      * Marks an incarnation as about to stop, moves its leaderships and takes it out of ISRs that
      * have other members (rule 30), in one batch if that can hold it all. The mark is in the first
-     * one, so that nothing is given to it meanwhile.
+     * one, so that nothing is given to it meanwhile. It stays where it {@linkplain #awaitsDemoted
+     * awaits a demoted replica}.
      *
      * @return whether it is marked; false: another incarnation took its place
      */
@@ -235,7 +236,16 @@ public final class BrokerDecisions {
                 .allMatch(ref -> handedOver(ref.topic(), ref.state(), brokerId, image).isEmpty());
     }
 
-    /** How many partitions take writes now, and would not once the broker handed over. */
+    /** Whether some partition takes writes only with the broker, until a demoted one is in sync. */
+    public boolean awaitsDemoted(int brokerId, MetadataImage image) {
+        return image.partitionsOn(brokerId).stream()
+                .anyMatch(
+                        ref ->
+                                Demotion.awaitsRejoin(
+                                        brokerId, ref.state(), ref.topic().minIsr(ref.state()), image));
+    }
+
+    /** How many partitions take writes now, and would not if the broker left their ISRs. */
     int readOnlyWithout(int brokerId, MetadataImage image) {
         int count = 0;
         for (PartitionRef ref : image.partitionsOn(brokerId)) {
@@ -245,7 +255,7 @@ public final class BrokerDecisions {
             boolean stops =
                     partition.hasLeader()
                             && partition.isr().size() >= needed
-                            && handedOver(topic, partition, brokerId, image)
+                            && afterLeaving(topic, partition, brokerId, image)
                                     .filter(next -> next.isr().size() < needed)
                                     .isPresent();
             count += stops ? 1 : 0;
@@ -254,6 +264,13 @@ public final class BrokerDecisions {
     }
 
     private Optional<PartitionImage> handedOver(
+            TopicImage topic, PartitionImage partition, int brokerId, MetadataImage image) {
+        return Demotion.awaitsRejoin(brokerId, partition, topic.minIsr(partition), image)
+                ? elections.withoutLeavingLeader(partition, brokerId, BrokerStates.of(image))
+                : afterLeaving(topic, partition, brokerId, image);
+    }
+
+    private Optional<PartitionImage> afterLeaving(
             TopicImage topic, PartitionImage partition, int brokerId, MetadataImage image) {
         return partition.leader() == brokerId || partition.isr().contains(brokerId)
                 ? elections.withoutLeavingBroker(

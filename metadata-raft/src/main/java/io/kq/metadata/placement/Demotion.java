@@ -53,6 +53,20 @@ public final class Demotion {
         return change.ifChanged();
     }
 
+    /**
+     * Whether writes would stop if this member left the ISR now, although a demoted replica could
+     * take its place. Leaders add that replica once the member is marked as shutting down.
+     */
+    public static boolean awaitsRejoin(
+            int memberId, PartitionImage partition, int minIsr, MetadataImage image) {
+        return partition.hasLeader()
+                && partition.isr().contains(memberId)
+                && partition.isr().size() == minIsr
+                && partition.replicas().stream()
+                        .filter(id -> !partition.isr().contains(id))
+                        .anyMatch(id -> image.isActive(id) && isDemoted(id, image));
+    }
+
     private static boolean isNeeded(
             int brokerId, PartitionImage partition, int minIsr, MetadataImage image) {
         // A reassignment ends only when all replicas that stay are in the ISR.

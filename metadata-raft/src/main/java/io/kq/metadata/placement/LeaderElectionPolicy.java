@@ -55,6 +55,12 @@ public final class LeaderElectionPolicy {
                 .ifChanged();
     }
 
+    /** The same while {@code brokerId} must stay in the ISR: only the leadership moves. */
+    public Optional<PartitionImage> withoutLeavingLeader(
+            PartitionImage partition, int brokerId, BrokerStates brokers) {
+        return new PartitionChange(partition).elect(brokers.leaving(brokerId), rules).ifChanged();
+    }
+
     /** The partition with a leader, if it has none and a candidate is up. */
     public Optional<PartitionImage> withLeader(PartitionImage partition, BrokerStates brokers) {
         return partition.hasLeader()

@@ -1,6 +1,7 @@
 package io.kq.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.metadata.controller.DiskReport.Condition;
 import io.kq.metadata.decision.ElectionDecisions;
@@ -21,8 +22,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real controllers, with brokers that crash and turn slow, and leaders that add whom they may. */
 class DemotionSimulationTest {
@@ -67,11 +70,78 @@ class DemotionSimulationTest {
         }
     }
 
+    /** Broker 0 leads, and broker 1 follows. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aStoppingBrokerStaysInTheIsrUntilTheDemotedOneHasRejoined(int stopping) {
+        int staying = 1 - stopping;
+        demoteBroker2(2);
+
+        assertThat(asksToStop(stopping)).isFalse();
+        assertThat(partition("t").isr()).containsExactlyInAnyOrder(0, 1);
+        assertThat(partition("t").leader()).isEqualTo(staying);
+
+        expand("t", 2);
+
+        assertThat(asksToStop(stopping)).isTrue();
+        assertThat(partition("t").isr()).containsExactlyInAnyOrder(staying, 2);
+    }
+
+    @Test
+    void aStoppingBrokerDoesNotWaitIfWritesContinueWithoutIt() {
+        demoteBroker2(1);
+
+        assertThat(asksToStop(1)).isTrue();
+        assertThat(partition("t").isr()).containsExactly(0);
+    }
+
+    @Test
+    void aStoppingBrokerNoLongerWaitsOnceTheDemotedOneIsDown() {
+        demoteBroker2(2);
+        assertThat(asksToStop(1)).isFalse();
+
+        brokers.crash(2);
+
+        assertThat(asksToStop(1)).isTrue();
+    }
+
+    @Test
+    void aDrainBesideADemotedBrokerNeedsForceAndKeepsTheMinimumIsr() {
+        demoteBroker2(2);
+
+        assertThatThrownBy(() -> brokers.call(new MetadataOperation.DrainBroker(0, false)))
+                .hasMessageContaining("would refuse writes without broker 0");
+        brokers.call(new MetadataOperation.DrainBroker(0, true));
+
+        assertThat(partition("t").isr()).containsExactlyInAnyOrder(0, 1);
+        assertThat(partition("t").leader()).isOne();
+    }
+
+    private void demoteBroker2(int minIsr) {
+        quorum.elect(0, false);
+        quorum.settle();
+        BROKERS.forEach(brokers::up);
+        create("t", BROKERS, minIsr);
+        slow.add(2);
+        run(4);
+        assertThat(partition("t").isr()).containsExactlyInAnyOrder(0, 1);
+    }
+
+    /** Whether the controller lets it stop, once it has decided all that the request causes. */
+    private boolean asksToStop(int id) {
+        brokers.heartbeat(id, true);
+        quorum.settle();
+        return brokers.heartbeat(id, true).mayShutDown();
+    }
+
     private void create(String name, Random random) {
         List<Integer> order = new ArrayList<>(BROKERS);
         Collections.shuffle(order, random);
         List<Integer> replicas = order.subList(0, 1 + random.nextInt(3));
-        int minIsr = 1 + random.nextInt(replicas.size());
+        create(name, replicas, 1 + random.nextInt(replicas.size()));
+    }
+
+    private void create(String name, List<Integer> replicas, int minIsr) {
         minIsrs.put(name, minIsr);
         brokers.call(
                 new MetadataOperation.CreateTopic(

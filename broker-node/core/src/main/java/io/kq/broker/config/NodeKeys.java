@@ -378,7 +378,8 @@ public final class NodeKeys {
                     ConfigType.duration(Duration.ZERO, Duration.ofMinutes(10), "0 .. 10m"),
                     "20s",
                     "How long a controlled shutdown waits for partition leadership to move to other"
-                            + " brokers. A single node does not wait.");
+                            + " brokers, and for a demoted broker to take its place in the ISRs. A"
+                            + " single node does not wait.");
 
     public static final ConfigKey<Boolean> REFLECTION_ENABLED =
             ConfigKey.of(
