@@ -158,10 +158,11 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                             "if the group is no longer used, delete it or its offsets");
             case LOCKS_INHERITED ->
                     finding(
-                            "has locks from before a leader change in",
+                            "has locks from before or just after a leader change in",
                             "Their keys wait until the jobs are acknowledged or the locks expire.",
                             "if no worker is running those jobs, end the locks with kq groups"
-                                    + " --retry-now");
+                                    + " --retry-now",
+                            "if some remain, restart the workers that use Kafka's Java consumer");
             default ->
                     finding(
                             "delivers no new records from",

@@ -3,17 +3,25 @@ package io.kq.broker.share;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Ends the locks from an earlier owner that their members will never acknowledge. Any thread. */
+/**
+ * Ends the locks from an earlier owner that their members will never acknowledge, and counts those
+ * that a change of the owner may have left behind. Any thread.
+ */
 public final class InheritedLocks {
 
     /** Lets the last responses of the earlier leader arrive before this one's do. */
@@ -28,6 +36,14 @@ public final class InheritedLocks {
     /** Short jobs are acknowledged or repeated sooner. */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
 
+    /** Kafka's default {@code max.poll.interval.ms}: by then its consumers have seen the change. */
+    private static final Duration POLL_INTERVAL_MAX = Duration.ofMinutes(5);
+
+    /** Bounds the memory for consumers that never acknowledge. */
+    private static final int FIRST_DELIVERIES_MAX = 1_000;
+
+    private record Delivery(String memberId, AcquiredRange records, long sentNanos) {}
+
     private final SharePartition partition;
     private final Clock clock;
     private final int previousEpoch;
@@ -36,6 +52,7 @@ public final class InheritedLocks {
     private final CompletableFuture<Void> handedOver;
     private final CompletableFuture<Void> repeatable;
     private final Set<String> repeating = ConcurrentHashMap.newKeySet();
+    private final Queue<Delivery> firstDeliveries = new ConcurrentLinkedQueue<>();
 
     InheritedLocks(
             SharePartition partition,
@@ -112,10 +129,32 @@ public final class InheritedLocks {
         }
     }
 
-    /** How many records are still held long after the change. */
+    /**
+     * Kafka's Java consumer was sent these records before it had acknowledged any to this owner. It
+     * may take them for the earlier leader's, and drop their acknowledgements.
+     */
+    public void onFirstDelivery(String memberId, List<AcquiredRange> records) {
+        long nowNanos = clock.nanoTime();
+        if (hasPredecessor && nowNanos - startNanos < POLL_INTERVAL_MAX.toNanos()) {
+            records.stream()
+                    .limit(Math.max(0, FIRST_DELIVERIES_MAX - firstDeliveries.size()))
+                    .forEach(range -> firstDeliveries.add(new Delivery(memberId, range, nowNanos)));
+        }
+    }
+
+    /** How many inherited records, and how many of the first deliveries, are held for long. */
     long lastingCount() {
-        return clock.nanoTime() - startNanos < REPORTED_AFTER.toNanos()
-                ? 0
-                : partition.inheritedCount();
+        long beforeNanos = clock.nanoTime() - REPORTED_AFTER.toNanos();
+        long count = startNanos - beforeNanos > 0 ? 0 : partition.inheritedCount();
+        for (Iterator<Delivery> all = firstDeliveries.iterator(); all.hasNext(); ) {
+            Delivery delivery = all.next();
+            long held = partition.heldCount(delivery.memberId(), delivery.records());
+            if (held == 0) {
+                all.remove();
+            } else if (delivery.sentNanos() - beforeNanos <= 0) {
+                count += held;
+            }
+        }
+        return count;
     }
 }

@@ -169,6 +169,10 @@ public final class SharePartition {
         return queue.inheritedCount();
     }
 
+    synchronized long heldCount(String memberId, AcquiredRange delivered) {
+        return queue.heldCount(memberId, delivered);
+    }
+
     /**
      * As {@link ShareQueue#expireBefore}. Completes with a start offset that is stored, so that no
      * later owner needs the records before it.

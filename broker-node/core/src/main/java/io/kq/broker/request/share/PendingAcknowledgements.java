@@ -2,6 +2,7 @@ package io.kq.broker.request.share;
 
 import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
+import io.kq.broker.share.InheritedLocks;
 import io.kq.broker.share.LedShare;
 import io.kq.broker.share.ShareRead;
 import io.kq.protocol.TopicIdPartition;
@@ -40,6 +41,9 @@ final class PendingAcknowledgements {
 
     private final Map<TopicIdPartition, Counts> byPartition = new HashMap<>();
 
+    /** The owners to which the member has not acknowledged anything yet. */
+    private final Map<TopicIdPartition, InheritedLocks> unconfirmed = new HashMap<>();
+
     /** Returns whether the member can acknowledge nothing here that an earlier owner sent. */
     synchronized boolean onFetch(TopicIdPartition id, LedShare share) {
         Counts known = byPartition.get(id);
@@ -52,11 +56,16 @@ final class PendingAcknowledgements {
                             : 0;
             known = new Counts(ownerId, share.leaderEpoch(), 0, earlier);
             byPartition.put(id, known);
+            unconfirmed.put(id, share.inheritedLocks());
         }
         return known.earlier() == 0;
     }
 
-    synchronized void onSent(ShareRead read) {
+    synchronized void onSent(String memberId, ShareRead read) {
+        InheritedLocks owner = unconfirmed.get(read.partition());
+        if (owner != null) {
+            owner.onFirstDelivery(memberId, read.acquired());
+        }
         byPartition.computeIfPresent(
                 read.partition(), (id, known) -> known.plus(read.recordCount()));
     }
@@ -67,6 +76,9 @@ final class PendingAcknowledgements {
         Counts known = byPartition.get(id);
         if (known == null) {
             return;
+        }
+        if (succeeded) {
+            unconfirmed.remove(id);
         }
         for (Acknowledgement one : all) {
             if (!succeeded || one.type() != AcknowledgeType.RENEW) {
@@ -82,5 +94,6 @@ final class PendingAcknowledgements {
 
     synchronized void forget(TopicIdPartition id) {
         byPartition.remove(id);
+        unconfirmed.remove(id);
     }
 }

@@ -179,7 +179,7 @@ public final class ShareSession {
     }
 
     private void onSent(List<ShareRead> reads) {
-        reads.forEach(pending::onSent);
+        reads.forEach(read -> pending.onSent(key.memberId(), read));
         if (repeats()) {
             unacknowledged.onSent(reads, host.clock().nanoTime());
         }

@@ -10,6 +10,7 @@ import io.kq.broker.partition.core.share.Acknowledgement;
 import io.kq.broker.partition.core.share.AcquiredRange;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.TestPolicy;
+import io.kq.broker.share.ShareNotice;
 import io.kq.broker.share.ShareRead;
 import io.kq.broker.share.UnsentRecords;
 import io.kq.broker.share.state.ShareKey;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -116,6 +118,31 @@ class RepetitionTest {
         elect();
         assertThat(node.shares.endBackoffs(GROUP, Map.of(jobs, new ShareStart(1, 0))).join())
                 .isOne();
+    }
+
+    /** Kafka's consumer may have dropped the acknowledgement, and then gets no further job. */
+    @Test
+    @Tag("rotation")
+    void theFirstDeliveryOfANewLeaderIsReportedUntilItIsAcknowledged() {
+        assertThat(acceptTheFirst()).isFalse();
+        elect();
+        assertThat(fetch(LONG)).containsExactly(new AcquiredRange(0, 0, 2));
+        assertThat(notices()).isEmpty();
+
+        eventually(
+                "the lock is reported",
+                Duration.ofSeconds(30),
+                () -> notices().equals(List.of(ShareNotice.Kind.LOCKS_INHERITED)));
+
+        assertThat(acceptTheFirst()).isTrue();
+        assertThat(notices()).isEmpty();
+    }
+
+    private List<ShareNotice.Kind> notices() {
+        return node.shares.reports().stream()
+                .flatMap(report -> report.notices().stream())
+                .map(ShareNotice::kind)
+                .toList();
     }
 
     private void elect() {

@@ -467,6 +467,18 @@ public final class ShareQueue {
                 .sum();
     }
 
+    /** How many records of that delivery the member still holds. */
+    public long heldCount(String memberId, AcquiredRange delivered) {
+        long count = 0;
+        for (Range range : records.ranges().list()) {
+            if (range.isHeldBy(memberId) && range.deliveryCount() == delivered.deliveryCount()) {
+                long start = Math.max(range.start(), delivered.firstOffset());
+                count += Math.max(0, Math.min(range.end(), delivered.lastOffset() + 1) - start);
+            }
+        }
+        return count;
+    }
+
     /** Undoes all acquisitions, when the queue stops being served. */
     public void dropLocks() {
         records.relock(
