@@ -19,6 +19,7 @@ import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.controller.DiskReport.Condition;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.rpc.netty.ConnectionCutoff;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -97,7 +99,12 @@ final class NodeDisks implements DiskWatch.Host {
     private NodeReport addFindings(NodeReport report, DiskWatch watch) {
         List<DiskReport> reports =
                 node.quorum().get().map(MetadataQuorum::diskReports).orElse(List.of());
+        // The scripts of an older cluster do not expect the warning until it opts in.
+        boolean warnsOfSlow =
+                rules().demotesSlow() || image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5);
+        Map<String, Duration> slow = warnsOfSlow ? watch.slowLatencies() : Map.of();
         return report.withFindings(DiskFindings.ofReports(reports, image()))
+                .withFindings(DiskFindings.ofSlow(node.nodeId(), slow))
                 .withFindings(DiskFindings.ofBlocked(node.nodeId(), watch.blocked()));
     }
 

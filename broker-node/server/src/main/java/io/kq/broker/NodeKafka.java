@@ -18,6 +18,7 @@ import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.rpc.server.NodeServer;
 import io.kq.metadata.MetadataSource;
 import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.work.WorkKind;
 import java.util.List;
 
 /** Wires up the Kafka protocol on the client listeners. */
@@ -58,6 +59,7 @@ record NodeKafka(NodeContext node, OutdatedClients outdatedClients) {
                         outdatedClients,
                         node.clock());
         stop.add(Stage.SERVICES, "Kafka connections", server);
+        node.work().register(WorkKind.REQUEST, server::oldestRequest);
         settings.follow(now -> server.resizeMemory(now.get(NodeKeys.MAX_INFLIGHT_BYTES)));
         ports.kafka().serve(server, lifecycle::hasBeenActive);
     }

@@ -8,10 +8,14 @@ import io.kq.broker.health.ReplicationWatch;
 import io.kq.broker.health.WorkFindings;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.probe.ClusterProbe;
 import io.kq.broker.rpc.probe.ProbeService;
+import io.kq.broker.rpc.server.CallCounts;
 import io.kq.metadata.MetadataQuorum;
+import io.kq.runtime.Clock;
+import io.kq.runtime.work.LoopDelays;
 import io.kq.runtime.work.WorkKind;
 import io.kq.runtime.work.WorkMonitor;
 import java.util.List;
@@ -22,12 +26,21 @@ final class NodeProgress {
     private NodeProgress() {}
 
     static NodeFeature feature(
-            NodeContext node, PartitionRegistry partitions, BrokerLifecycle lifecycle) {
+            NodeContext node,
+            EventLoops sockets,
+            PartitionRegistry partitions,
+            BrokerLifecycle lifecycle) {
         WorkMonitor work = node.work();
         work.register(
                 WorkKind.RAFT_COMMIT,
                 () -> node.quorum().get().flatMap(MetadataQuorum::oldestCommit));
         work.register(WorkKind.CONTROLLER_SESSION, lifecycle::unstableFor);
+        for (CallCounts port : node.server().calls().values()) {
+            work.register(WorkKind.REQUEST, port::oldest);
+        }
+        LoopDelays loops = new LoopDelays(Clock.system());
+        sockets.watchWith(loops);
+        work.register(WorkKind.EVENT_LOOP, loops::longest);
         ReplicationWatch replication =
                 new ReplicationWatch(
                         new PartitionCensus(node.nodeId(), node.metadata()::image),

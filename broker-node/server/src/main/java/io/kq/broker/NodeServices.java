@@ -73,6 +73,8 @@ import io.kq.metadata.balancer.Balancer;
 import io.kq.metadata.decision.MirrorDecisions;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
+import io.kq.runtime.work.PendingRequests;
+import io.kq.runtime.work.WorkKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -140,7 +142,7 @@ record NodeServices(
                         .plus(groupFeature(requests))
                         .plus(transactionFeature(requests))
                         .plus(securityFeature(requests).withHealth(access::addFindings))
-                        .plus(NodeProgress.feature(node, partitions, lifecycle))
+                        .plus(NodeProgress.feature(node, born.sockets(), partitions, lifecycle))
                         .plus(NodeDisks.start(node, born, lifecycle, readiness, stop))
                         .plus(adminFeature(requests, balancer))
                         .plus(NodeQueues.feature(node, groups, shares, logOperations, stop))
@@ -210,9 +212,11 @@ record NodeServices(
 
     private NodeFeature groupFeature(NodeRequests requests) {
         GroupRequests groups = requests.groups();
+        PendingRequests commits = new PendingRequests(node.clock());
+        node.work().register(WorkKind.REQUEST, commits::oldest);
         return NodeFeature.serving(
                 new GrpcServices(
-                        List.of(GroupService.of(groups, node.channels(), groupBudget())),
+                        List.of(GroupService.of(groups, node.channels(), groupBudget(), commits)),
                         List.of()),
                 GroupApis.handlers(groups, requests.transactions().writes()::findCoordinator));
     }
@@ -366,6 +370,8 @@ record NodeServices(
                         node.clock());
         node.settings().follow(now -> logs.boundInflight(now.get(NodeKeys.MAX_INFLIGHT_BYTES)));
         node.stores().register(Store.FETCH_STREAMS, logs::fetchStreamUsage);
+        node.work().register(WorkKind.REQUEST, logs::oldestBatch);
+        node.work().register(WorkKind.READ, operations.reads()::oldestRead);
         return logs;
     }
 

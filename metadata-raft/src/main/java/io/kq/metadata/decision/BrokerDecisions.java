@@ -242,7 +242,10 @@ public final class BrokerDecisions {
                 .anyMatch(
                         ref ->
                                 Demotion.awaitsRejoin(
-                                        brokerId, ref.state(), ref.topic().minIsr(ref.state()), image));
+                                        brokerId,
+                                        ref.state(),
+                                        ref.topic().minIsr(ref.state()),
+                                        image));
     }
 
     /** How many partitions take writes now, and would not if the broker left their ISRs. */

@@ -3,8 +3,8 @@ package io.kq.runtime.work;
 import java.util.Locale;
 
 /**
- * The background work whose age a node reports. The lower-case names are public as metric labels.
- * Work that may take longer than {@link WorkAge#OVERDUE} reports the time since its last progress.
+ * The work whose age a node reports. The lower-case names are public as metric labels. Work that
+ * may take longer than {@link WorkAge#OVERDUE} reports the time since its last progress.
  */
 public enum WorkKind {
     RAFT_COMMIT(
@@ -23,7 +23,14 @@ public enum WorkKind {
             "The producer cannot continue, and read_committed consumers stop at its transaction."),
     SHARE_STATE("the state of a share group", "Its members cannot receive or acknowledge records."),
     TIER_COMMIT("the commit of an upload", "Uploaded segments stay on the local disk."),
-    FORWARDING("a connection", "Requests that it forwards to that node fail.");
+    FORWARDING("a connection", "Requests that it forwards to that node fail."),
+    REQUEST(
+            "the response to a client's request",
+            "That client is stuck, or times out and retries."),
+    READ("a read from its disk", "Consumers of records that are not in memory make no progress."),
+    EVENT_LOOP(
+            "an event loop",
+            "It is blocked or gets no CPU, and none of its connections is served.");
 
     private final String awaited;
     private final String impact;

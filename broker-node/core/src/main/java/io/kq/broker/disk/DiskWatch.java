@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -62,6 +63,7 @@ public final class DiskWatch {
     private long exchangedNanos;
     private Condition reported = Condition.HEALTHY;
     private volatile List<WorkAge> blocked = List.of();
+    private volatile Map<String, Duration> slowLatencies = Map.of();
 
     public DiskWatch(
             int nodeId, List<SyncHistory> histories, Host host, EventLoop loop, Clock clock) {
@@ -102,6 +104,11 @@ public final class DiskWatch {
      */
     public List<WorkAge> blocked() {
         return blocked;
+    }
+
+    /** The latency of each slow directory for which the node does not step aside. Any thread. */
+    public Map<String, Duration> slowLatencies() {
+        return slowLatencies;
     }
 
     private void tick() {
@@ -160,6 +167,19 @@ public final class DiskWatch {
                         .filter(one -> one.stall().isBlocked() && !one.stall().isStalled())
                         .map(one -> new WorkAge(one.history().directory(), one.stall().waited()))
                         .toList();
+        slowLatencies = slowWithoutVerdict(now);
+    }
+
+    private Map<String, Duration> slowWithoutVerdict(long now) {
+        Map<String, Duration> latencies = new TreeMap<>();
+        for (Directory one : directories) {
+            if (!one.slow().isSlow() && !one.stall().isStalled()) {
+                one.slow()
+                        .excessiveLatency(now)
+                        .ifPresent(latency -> latencies.put(one.history().directory(), latency));
+            }
+        }
+        return latencies;
     }
 
     private DiskReport report(DiskRules rules) {

@@ -2,15 +2,20 @@ package io.kq.broker.disk;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Decides whether one directory is much slower than the peers'. Time is passed in; not thread-safe.
+ * Decides whether one directory is slow, and whether it is much slower than the peers'. Time is
+ * passed in; not thread-safe.
  */
 final class SlowDetector {
     static final Duration WINDOW = Duration.ofSeconds(20);
 
     /** A disk that syncs faster than this is not worth a replica, however fast the others are. */
     private static final Duration FLOOR = Duration.ofMillis(50);
+
+    /** So slow that it is reported whatever the cause, and however slow the others are. */
+    private static final Duration REPORTED = Duration.ofMillis(500);
 
     private static final int FACTOR = 4;
 
@@ -36,6 +41,16 @@ final class SlowDetector {
 
     boolean isSlow() {
         return slow;
+    }
+
+    /** The time that most probes have taken at least, if that is to be reported. */
+    Optional<Duration> excessiveLatency(long nowNanos) {
+        long[] probes = history.within(WINDOW, nowNanos);
+        // One long probe can fill the window, and may have been a pause. Two in a row are not.
+        long low = probes.length == 1 ? history.latestNanos() : Samples.percentile(probes, 15);
+        return nowNanos - startedNanos >= WINDOW.toNanos() && low >= REPORTED.toNanos()
+                ? Optional.of(Duration.ofNanos(low))
+                : Optional.empty();
     }
 
     /**

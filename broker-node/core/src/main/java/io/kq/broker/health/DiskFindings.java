@@ -4,7 +4,9 @@ import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.Demotion;
 import io.kq.runtime.work.WorkAge;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Findings about directories that are stalled or slow. Pure. */
@@ -47,6 +49,26 @@ public final class DiskFindings {
                         + " needed."
                 : "It delays writes. The node is not demoted yet: that needs metadata.version 9,"
                         + " and is limited to a third of the nodes.";
+    }
+
+    /** For a node's own directories that are slow, although it does not ask to be demoted. */
+    public static List<Finding> ofSlow(int nodeId, Map<String, Duration> latencies) {
+        return latencies.entrySet().stream()
+                .map(one -> slow(nodeId, one.getKey(), one.getValue()))
+                .toList();
+    }
+
+    private static Finding slow(int nodeId, String directory, Duration latency) {
+        return Finding.of(
+                FindingKind.DIRECTORY_SLOW,
+                1,
+                subject(directory, nodeId)
+                        + " takes "
+                        + latency.toMillis()
+                        + " ms or more to sync a write.",
+                "It delays commits and writes. The node is not demoted, because no peers are much"
+                        + " faster, it lacks CPU, or disk.slow.demotion.enable is false.",
+                check(nodeId));
     }
 
     /** For a node's own directories, whose writes have waited so long. */

@@ -155,6 +155,39 @@ class DiskWatchSimulationTest {
     }
 
     @Test
+    void disksThatAreAllVerySlowAreReportedAlthoughNothingMoves() {
+        simulate(
+                world -> {
+                    double latency = world.between(1, 12);
+                    world.nodes.forEach(
+                            node ->
+                                    node.disk =
+                                            at -> at > 5 && at < 100 ? latency : world.healthy());
+                    for (int second = 45; second < 100; second++) {
+                        assertThat(world.runUntil(second)).isEmpty();
+                        assertThat(world.nodes).allMatch(node -> node.slowFindings().size() == 1);
+                    }
+                    world.runUntil(120);
+                    assertThat(world.nodes).allMatch(node -> node.slowFindings().isEmpty());
+                });
+    }
+
+    @Test
+    void busyDisksAndASinglePauseAreNotReported() {
+        simulate(
+                world -> {
+                    double pause = world.between(3, 30);
+                    for (Node node : world.nodes) {
+                        node.disk = at -> at > 30 && at < 31 ? pause : world.between(0.05, 0.4);
+                    }
+                    for (int second = 1; second < 90; second++) {
+                        world.runUntil(second);
+                        assertThat(world.nodes).allMatch(node -> node.slowFindings().isEmpty());
+                    }
+                });
+    }
+
+    @Test
     void periodicSyncsAtDifferentTimesMoveNothing() {
         simulate(
                 world -> {

@@ -1,5 +1,7 @@
 package io.kq.broker.disk;
 
+import io.kq.broker.health.DiskFindings;
+import io.kq.broker.health.Finding;
 import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.controller.DiskReport.Condition;
 import io.kq.metadata.image.ImageTransition;
@@ -127,6 +129,10 @@ final class SimulatedDisks {
 
         List<WorkAge> blocked() {
             return watch.blocked();
+        }
+
+        List<Finding> slowFindings() {
+            return DiskFindings.ofSlow(id, watch.slowLatencies());
         }
 
         private void step() {

@@ -33,7 +33,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private final ReadStep start;
     private final FetchSink sink;
     private final Runnable wake;
-    private final Executor background;
+    private final ReadThreads background;
     private final UnpackBudget budget;
     private final UnpackTurn turn;
 
@@ -68,7 +68,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             FetchTarget target,
             FetchSink sink,
             Runnable wake,
-            Executor background,
+            ReadThreads background,
             UnpackBudget budget,
             Executor unpackers) {
         this.budget = budget;
@@ -93,7 +93,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             FetchTarget target,
             FetchSink sink,
             Runnable wake,
-            Executor background,
+            ReadThreads background,
             UnpackBudget budget,
             Executor unpackers) {
         LocalFetchSource source =
@@ -260,8 +260,10 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     }
 
     private void readCold(ReadStep step, int bytesMax) {
-        coldRead = new ColdRead(() -> read(step, bytesMax), replica.partition().toString(), wake);
-        background.execute(coldRead);
+        String partition = replica.partition().toString();
+        coldRead =
+                background.start(
+                        done -> new ColdRead(() -> read(step, bytesMax), partition, done), wake);
     }
 
     /** In the drain if the step is in memory, else on a background thread. */

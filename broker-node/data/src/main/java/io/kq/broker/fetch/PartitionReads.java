@@ -14,12 +14,15 @@ import io.kq.broker.stream.SubscriptionMemory;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.UnpackBudget;
+import io.kq.runtime.Clock;
 import io.kq.runtime.Processors;
 import io.kq.runtime.ThreadSource;
 import io.kq.runtime.heap.MemoryPlan;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -47,6 +50,7 @@ public final class PartitionReads implements AutoCloseable {
 
     private final PartitionRegistry registry;
     private final ExecutorService background;
+    private final ReadThreads coldReads;
     private final ExecutorService lookups;
     private final ExecutorService unpackers;
     private final SubscriptionMemory subscriptions = new SubscriptionMemory(RequestHeap.PROCESS);
@@ -56,6 +60,7 @@ public final class PartitionReads implements AutoCloseable {
         this.budget = UnpackBudget.forReading(memory.heapBytes(), PlainCursor.BATCH_BYTES_MAX);
         this.registry = registry;
         this.background = threads.bounded("kq-cold-read", THREADS, QUEUE_MAX);
+        this.coldReads = new ReadThreads(background, Clock.system());
         this.lookups = threads.refusing("kq-lookup", LOOKUP_THREADS, QUEUE_MAX);
         this.unpackers = threads.refusing("kq-unpack", UNPACK_THREADS, QUEUE_MAX);
     }
@@ -91,20 +96,13 @@ public final class PartitionReads implements AutoCloseable {
                                 replica,
                                 target.options(),
                                 LocalFetchSource.open(
-                                        replica,
-                                        target,
-                                        sink,
-                                        wake,
-                                        background,
-                                        budget,
-                                        unpackers));
+                                        replica, target, sink, wake, coldReads, budget, unpackers));
         if (step.isCheckInMemory()) {
             step.checkNotDiverged();
             return source.get();
         }
-        CheckedSource checked = new CheckedSource(step::checkNotDiverged, source, wake);
-        background.execute(checked);
-        return checked;
+        return coldReads.start(
+                done -> new CheckedSource(step::checkNotDiverged, source, done), wake);
     }
 
     /**
@@ -146,12 +144,12 @@ public final class PartitionReads implements AutoCloseable {
 
     /** Repeats a pass on the threads that wake it. Cancelling the result ends the wait. */
     public <R> CompletableFuture<R> poll(PartitionPoll.Pass<R> pass, Duration waitMax) {
-        return PartitionPoll.run(pass, waitMax, registry.timers(), background);
+        return PartitionPoll.run(pass, waitMax, registry.timers(), coldReads);
     }
 
     /** Runs work that reads and decompresses batches on a background thread. */
     public <T> CompletableFuture<T> unpack(Function<UnpackBudget, T> work) {
-        return CompletableFuture.completedFuture(budget).thenApplyAsync(work, background);
+        return CompletableFuture.completedFuture(budget).thenApplyAsync(work, coldReads);
     }
 
     /** A poll for slices, not yet started, that belongs to {@code loop}. */
@@ -161,12 +159,12 @@ public final class PartitionReads implements AutoCloseable {
             ScheduledExecutorService loop,
             ReadAhead ahead) {
         SlicePass pass = new SlicePass(requests, limits, ahead);
-        return PartitionPoll.on(loop, pass, limits.waitMax(), background);
+        return PartitionPoll.on(loop, pass, limits.waitMax(), coldReads);
     }
 
     /** The read-ahead for the polls of one connection, which runs on {@code loop}. */
     public ReadAhead readAhead(ScheduledExecutorService loop) {
-        return new ReadAhead(loop, background);
+        return new ReadAhead(loop, coldReads);
     }
 
     /**
@@ -188,6 +186,11 @@ public final class PartitionReads implements AutoCloseable {
     public CompletableFuture<Long> deleteRecords(PartitionLeader leader, long beforeOffset) {
         return CompletableFuture.completedFuture(beforeOffset)
                 .thenComposeAsync(leader::deleteRecords, this::lookUp);
+    }
+
+    /** The read that has waited longest for the disk, or for a thread. */
+    public Optional<WorkAge> oldestRead() {
+        return coldReads.oldest();
     }
 
     /** Ends the background threads. Streams that are still open get no cold data any more. */

@@ -12,6 +12,7 @@ import io.kq.protocol.rpc.netty.OpenConnections;
 import io.kq.protocol.rpc.netty.OtherProtocol;
 import io.kq.protocol.rpc.netty.TunedTransport;
 import io.kq.runtime.Threads;
+import io.kq.runtime.work.LoopDelays;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -156,6 +157,12 @@ public final class EventLoops implements AutoCloseable {
                                 TunedTransport.guarded(
                                         server, ADMIT_ALL, t.nodes(), Optional.of(t::forNodes)))
                 .orElse(server);
+    }
+
+    /** Has the loops that serve clients and nodes watched. */
+    public void watchWith(LoopDelays delays) {
+        work.forEach(loop -> delays.watch("client listeners", loop));
+        nodeWork.forEach(loop -> delays.watch("node listener", loop));
     }
 
     /** For timeouts of calls to other nodes. Its tasks must not block. */

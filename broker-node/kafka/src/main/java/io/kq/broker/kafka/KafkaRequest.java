@@ -3,6 +3,7 @@ package io.kq.broker.kafka;
 import io.kq.broker.request.RequestContext;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import io.kq.kafka.shaded.common.protocol.Errors;
+import java.time.Duration;
 
 /** One decoded request, as its handler sees it. Any thread, except where noted. */
 public interface KafkaRequest<Q extends ApiMessage> {
@@ -38,6 +39,12 @@ public interface KafkaRequest<Q extends ApiMessage> {
      * it from {@link ApiHandler#handle}.
      */
     void onCancel(Runnable action);
+
+    /**
+     * The request is meant to wait for up to this long, as a long poll does. Only the time beyond
+     * counts as a stall. Call it from {@link ApiHandler#handle}.
+     */
+    default void expectWait(Duration wait) {}
 
     /**
      * Kafka's own response for a request that fails as a whole, valid at this version. A request

@@ -29,6 +29,7 @@ public final class PendingProduce {
     private final PartitionRouter router;
     private final RequestContext context;
     private final boolean throttled;
+    private final Duration delay;
     private final long arrivedNanos;
 
     /** Each element is written once, before {@link #missingCount} falls. */
@@ -50,7 +51,9 @@ public final class PendingProduce {
             LogResources resources,
             RejectedSequences rejected,
             RequestContext context,
-            ProduceCommand command) {
+            ProduceCommand command,
+            Duration delay) {
+        this.delay = delay;
         this.rejected = rejected;
         this.resources = resources;
         this.command = command;
@@ -68,6 +71,11 @@ public final class PendingProduce {
     /** The outcomes, in the order of the batches. Their bytes are not read once it completes. */
     public CompletableFuture<List<AppendResult>> results() {
         return completion;
+    }
+
+    /** How long the request waits for the caller's quota before it starts. */
+    public Duration delay() {
+        return delay;
     }
 
     /** How long the caller must be throttled from now on. Any thread. */

@@ -72,16 +72,13 @@ public final class ProducePipeline {
      * for what the caller already owes, so that reconnecting does not end a throttle.
      */
     public PendingProduce submit(RequestContext context, ProduceCommand command) {
-        long owedNanos = first ? context.charge(Operation.PRODUCE, 0).toNanos() : 0;
+        Duration owed = first ? context.charge(Operation.PRODUCE, 0) : Duration.ZERO;
+        Duration delay = owed.compareTo(FIRST_DELAY_MAX) < 0 ? owed : FIRST_DELAY_MAX;
         first = false;
-        PendingProduce request = new PendingProduce(resources, rejected, context, command);
+        PendingProduce request = new PendingProduce(resources, rejected, context, command, delay);
         queue.add(request);
-        if (owedNanos > 0) {
-            Future<?> unused =
-                    loop.schedule(
-                            this::turn,
-                            Math.min(owedNanos, FIRST_DELAY_MAX.toNanos()),
-                            TimeUnit.NANOSECONDS);
+        if (!delay.isZero()) {
+            Future<?> unused = loop.schedule(this::turn, delay.toNanos(), TimeUnit.NANOSECONDS);
         } else if (!busy) {
             loop.execute(this::turn);
         }

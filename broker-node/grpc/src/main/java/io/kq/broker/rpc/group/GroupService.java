@@ -16,6 +16,7 @@ import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.PageToken;
 import io.kq.broker.rpc.access.Access;
 import io.kq.protocol.SortedCopy;
+import io.kq.runtime.work.PendingRequests;
 import io.kq.v1.CommitOffsetsRequest;
 import io.kq.v1.CommitOffsetsResponse;
 import io.kq.v1.DeleteGroupRequest;
@@ -44,11 +45,17 @@ public final class GroupService extends GroupServiceImplBase {
     private final GroupRequests groups;
     private final NodeChannels channels;
     private final InflightBudget budget;
+    private final PendingRequests commits;
 
-    private GroupService(GroupRequests groups, NodeChannels channels, InflightBudget budget) {
+    private GroupService(
+            GroupRequests groups,
+            NodeChannels channels,
+            InflightBudget budget,
+            PendingRequests commits) {
         this.groups = groups;
         this.channels = channels;
         this.budget = budget;
+        this.commits = commits;
     }
 
     /**
@@ -57,10 +64,14 @@ public final class GroupService extends GroupServiceImplBase {
      * @param channels carry the sessions of groups that other nodes coordinate
      * @param budget bound of what waits for coordinators of this node; {@link
      *     #CONNECTION_BYTES_MAX} for each connection
+     * @param commits follows the offset commits of the sessions
      */
     public static BindableService of(
-            GroupRequests groups, NodeChannels channels, InflightBudget budget) {
-        GroupService service = new GroupService(groups, channels, budget);
+            GroupRequests groups,
+            NodeChannels channels,
+            InflightBudget budget,
+            PendingRequests commits) {
+        GroupService service = new GroupService(groups, channels, budget, commits);
         ServerServiceDefinition definition =
                 ServerInterceptors.intercept(service, GroupCaller.interceptor());
         return () -> definition;
@@ -76,6 +87,7 @@ public final class GroupService extends GroupServiceImplBase {
                 groups,
                 channels,
                 budget,
+                commits,
                 context(),
                 GroupCaller.current(),
                 (ServerCallStreamObserver<SessionResponse>) observer);

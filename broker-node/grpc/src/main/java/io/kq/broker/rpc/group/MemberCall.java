@@ -12,6 +12,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.work.PendingRequests;
 import io.kq.v1.CommitSession;
 import io.kq.v1.FencedMember;
 import io.kq.v1.JoinedGroup;
@@ -54,6 +55,7 @@ final class MemberCall implements SessionPeer, MemberStream {
     /** Of commits that are not answered yet. */
     private final InflightBudget.Share share;
 
+    private final PendingRequests.Source commits;
     private final Runnable onReady;
 
     // The coordinator's loop has no bound of its own on what waits for it.
@@ -71,11 +73,13 @@ final class MemberCall implements SessionPeer, MemberStream {
             GroupCaller caller,
             ServerCallStreamObserver<SessionResponse> client,
             InflightBudget.Share share,
+            PendingRequests.Source commits,
             Runnable onReady) {
         this.partitions = partitions;
         this.caller = caller;
         this.client = client;
         this.share = share;
+        this.commits = commits;
         this.onReady = onReady;
         this.member = session.apply(this);
     }
@@ -129,8 +133,11 @@ final class MemberCall implements SessionPeer, MemberStream {
             return;
         }
         List<PartitionOffset> offsets = GroupCodec.offsetsFromProto(commit.getOffsetsList());
+        Object request = new Object();
+        commits.begin(request, "Session");
         var unused =
                 member.commit(commit.getMemberEpoch(), offsets)
+                        .whenComplete((result, failure) -> commits.finish(request, failure != null))
                         .thenAccept(
                                 result -> {
                                     share.give(bytes);
@@ -162,6 +169,7 @@ final class MemberCall implements SessionPeer, MemberStream {
             ended = true;
         }
         share.close();
+        commits.close();
         member.disconnected();
     }
 
@@ -250,5 +258,6 @@ final class MemberCall implements SessionPeer, MemberStream {
             }
         }
         share.close();
+        commits.close();
     }
 }

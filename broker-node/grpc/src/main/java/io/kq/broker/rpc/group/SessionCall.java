@@ -12,6 +12,7 @@ import io.kq.metadata.coordinator.MemberStream;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.work.PendingRequests;
 import io.kq.v1.SessionRequest;
 import io.kq.v1.SessionResponse;
 import java.util.Optional;
@@ -27,6 +28,7 @@ final class SessionCall implements StreamObserver<SessionRequest> {
     private final GroupRequests groups;
     private final NodeChannels channels;
     private final InflightBudget budget;
+    private final PendingRequests commits;
     private final RequestContext context;
     private final GroupCaller caller;
     private final ServerCallStreamObserver<SessionResponse> client;
@@ -41,6 +43,7 @@ final class SessionCall implements StreamObserver<SessionRequest> {
             GroupRequests groups,
             NodeChannels channels,
             InflightBudget budget,
+            PendingRequests commits,
             RequestContext context,
             GroupCaller caller,
             ServerCallStreamObserver<SessionResponse> client) {
@@ -49,6 +52,7 @@ final class SessionCall implements StreamObserver<SessionRequest> {
         this.context = context;
 
         this.budget = budget;
+        this.commits = commits;
         this.caller = caller.orWith(groups.membership().patternClient(context));
         this.permit = new MemberPermit(context, this.caller.patternClient().isPresent());
         this.client = client;
@@ -99,6 +103,7 @@ final class SessionCall implements StreamObserver<SessionRequest> {
                     caller,
                     client,
                     budget.open(caller.connection()),
+                    commits.open(),
                     this::onPeerReady);
         }
         int target = groups.coordinators().forwardTarget(context, groupId);

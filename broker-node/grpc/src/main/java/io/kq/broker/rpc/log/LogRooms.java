@@ -10,6 +10,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.rpc.NodeChannels;
 import io.kq.broker.rpc.ReaderSlots;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingRequests;
 
 /** What all calls of the log service stand on. */
 record LogRooms(
@@ -17,6 +18,7 @@ record LogRooms(
         NodeChannels channels,
         InflightBudget budget,
         ReaderSlots readers,
+        PendingRequests batches,
         LogServiceConfig config,
         Clock clock) {
 

@@ -16,9 +16,12 @@ import io.kq.protocol.rpc.ProduceFrame;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Usage;
 import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.work.PendingRequests;
+import io.kq.runtime.work.WorkAge;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
 import io.kq.v1.ProduceResponse;
+import java.util.Optional;
 
 /**
  * {@code kq.v1.LogService} on this node. The same definition is for the client port and for the
@@ -45,6 +48,7 @@ public final class LogService implements BindableService {
                         new InflightBudget(
                                 config.inflightBytesMax(), config.inflightBytesPerConnectionMax()),
                         new ReaderSlots(operations.memory().count(HeapLimit.FETCH_STREAMS)),
+                        new PendingRequests(clock),
                         config,
                         clock);
         UnaryMethods unary = new UnaryMethods(rooms);
@@ -66,7 +70,12 @@ public final class LogService implements BindableService {
         return rooms.budget().usedBytes();
     }
 
-    /** Bounds them from now on. */
+    /** The batch of a Produce stream that has waited longest for its outcome. */
+    public Optional<WorkAge> oldestBatch() {
+        return rooms.batches().oldest();
+    }
+
+    /** Bounds the bytes in flight from now on. */
     public void boundInflight(long bytesMax) {
         rooms.budget().bound(bytesMax, LogServiceConfig.shareOfConnection(bytesMax));
     }

@@ -87,6 +87,11 @@ final class PendingBatch implements Append.Listener {
         return done;
     }
 
+    /** Whether its outcome is an error. */
+    boolean hasFailed() {
+        return result != null && result.hasError();
+    }
+
     /** Tells how it went. By the completions, once, when it is answered. */
     void countIn(LogTraffic traffic, long nowNanos) {
         ProduceResult outcome = result;

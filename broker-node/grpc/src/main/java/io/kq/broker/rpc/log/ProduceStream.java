@@ -8,6 +8,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.ProduceFrame;
 import io.kq.runtime.Bugs;
+import io.kq.runtime.work.PendingRequests;
 import io.kq.v1.ProduceResponse;
 import io.kq.v1.ProduceResult;
 import java.util.List;
@@ -39,6 +40,11 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
     private final InflightBudget.Share share;
     private final BatchIntake intake;
 
+    /**
+     * Batches without an outcome. One whose response the client does not read is not among them.
+     */
+    private final PendingRequests.Source waiting;
+
     private final Queue<PendingBatch> completed = new ConcurrentLinkedQueue<>();
     private final AtomicInteger workInProgress = new AtomicInteger();
 
@@ -66,6 +72,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
         this.rooms = rooms;
         this.share = share;
         this.intake = new BatchIntake(rooms, origin);
+        this.waiting = rooms.batches().open();
     }
 
     /** Takes the first request. */
@@ -110,6 +117,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
         PendingBatch pending =
                 new PendingBatch(this, entry, charged ? bytes : 0, intake.arrivedNanos());
         unanswered.incrementAndGet();
+        waiting.begin(pending, "Produce", intake.arrivedNanos());
         if (charged) {
             intake.take(entry, pending);
         } else {
@@ -153,6 +161,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
 
     @Override
     public void completed(PendingBatch batch) {
+        waiting.finish(batch, batch.hasFailed());
         completed.add(batch);
     }
 
@@ -244,6 +253,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
         if (!closed) {
             closed = true;
             share.close();
+            waiting.close();
         }
         completed.clear();
     }

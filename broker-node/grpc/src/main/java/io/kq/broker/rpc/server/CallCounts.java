@@ -2,7 +2,11 @@ package io.kq.broker.rpc.server;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingRequests;
+import io.kq.runtime.work.WorkAge;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,6 +18,8 @@ public final class CallCounts {
 
     private final Map<String, MethodCounts> methods = new ConcurrentHashMap<>();
     private final MethodCounts others = new MethodCounts(false);
+    private final PendingRequests pending = new PendingRequests(Clock.system());
+    private final PendingRequests.Source unaryCalls = pending.open();
 
     /** The method is served from now on. */
     void add(MethodDescriptor<?, ?> method) {
@@ -28,6 +34,15 @@ public final class CallCounts {
 
     MethodCounts of(MethodDescriptor<?, ?> method) {
         return methods.getOrDefault(method.getFullMethodName(), others);
+    }
+
+    PendingRequests.Source unaryCalls() {
+        return unaryCalls;
+    }
+
+    /** The call of a {@linkplain MonitoredMethods monitored method} that has waited longest. */
+    public Optional<WorkAge> oldest() {
+        return pending.oldest();
     }
 
     /** Those that were called at least once, by the full names that gRPC gives them. */

@@ -20,6 +20,8 @@ import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingRequests;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +59,7 @@ final class CallGuard implements ServerInterceptor {
             headers.discardAll(CallHeaders.FORWARDED_FOR);
         }
         CallTrace trace = CallTrace.of(headers);
-        GuardedCall<Q, A> guarded =
-                new GuardedCall<>(call, trace, counts.of(call.getMethodDescriptor()), clock);
+        GuardedCall<Q, A> guarded = new GuardedCall<>(call, trace, counts, clock);
         Deadline deadline = Context.current().getDeadline();
         if (deadline != null && deadline.isExpired()) {
             guarded.fail(
@@ -107,6 +108,10 @@ final class CallGuard implements ServerInterceptor {
 
         private final CallTrace trace;
         private final MethodCounts counts;
+
+        /** Null unless the method is monitored. */
+        private final PendingRequests.@Nullable Source pending;
+
         private final Clock clock;
         private final long begunNanos;
         private volatile boolean closed;
@@ -114,17 +119,36 @@ final class CallGuard implements ServerInterceptor {
         /** Why it was closed, null if all went well. */
         private volatile @Nullable String failure;
 
-        GuardedCall(ServerCall<Q, A> call, CallTrace trace, MethodCounts counts, Clock clock) {
+        GuardedCall(ServerCall<Q, A> call, CallTrace trace, CallCounts port, Clock clock) {
             super(call);
             this.trace = trace;
-            this.counts = counts;
+            this.counts = port.of(call.getMethodDescriptor());
+            this.pending =
+                    MonitoredMethods.contains(call.getMethodDescriptor())
+                            ? port.unaryCalls()
+                            : null;
             this.clock = clock;
             this.begunNanos = clock.nanoTime();
             counts.begin();
         }
 
+        /** Until now the call has waited for its client or its quota, and not for the node. */
+        void onReceived() {
+            if (pending != null && !closed) {
+                String api = Objects.requireNonNull(getMethodDescriptor().getBareMethodName());
+                pending.begin(this, api);
+            }
+        }
+
+        private void endWait(boolean failed) {
+            if (pending != null) {
+                pending.finish(this, failed);
+            }
+        }
+
         /** gRPC says this exactly once, whoever ended the call. */
         void over(boolean cancelled) {
+            endWait(cancelled);
             String reason = failure;
             if (reason == null && cancelled && !counts.isStream()) {
                 reason = CANCELLED;
@@ -155,6 +179,7 @@ final class CallGuard implements ServerInterceptor {
                 return;
             }
             closed = true;
+            endWait(!status.isOk());
             if (!status.isOk()) {
                 String reason = trailers.get(CallHeaders.REASON);
                 failure = reason == null ? status.getCode().name() : reason;
@@ -209,6 +234,7 @@ final class CallGuard implements ServerInterceptor {
         @Override
         public void onHalfClose() {
             if (!failed) {
+                call.onReceived();
                 try {
                     super.onHalfClose();
                 } catch (RuntimeException failure) {

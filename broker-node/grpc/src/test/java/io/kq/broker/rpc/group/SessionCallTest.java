@@ -14,6 +14,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.heap.RequestHeap;
+import io.kq.runtime.work.PendingRequests;
 import io.kq.v1.JoinGroup;
 import io.kq.v1.SessionHeartbeat;
 import io.kq.v1.SessionRequest;
@@ -37,6 +38,7 @@ class SessionCallTest {
                     node.requests(),
                     nodeId -> Optional.empty(),
                     new InflightBudget(1 << 20, 1 << 20),
+                    new PendingRequests(Clock.system()),
                     RequestContext.internal("test", Clock.system()),
                     new GroupCaller(
                             "connection",

@@ -118,7 +118,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         if (intake.hasBacklog() && !memory.tryHold(intake.backlogBytes())) {
             stop(CloseReason.OVERLOADED, "no memory for the requests of a closed connection");
         }
-        dispatcher.cancelAll();
+        dispatcher.onDisconnected();
         advance();
     }
 

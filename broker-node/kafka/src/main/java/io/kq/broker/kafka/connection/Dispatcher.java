@@ -19,6 +19,7 @@ import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.kafka.shaded.common.requests.SaslAuthenticateRequest;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.work.PendingRequests;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
@@ -47,6 +48,7 @@ final class Dispatcher {
     private final RequestMemory.Account memory;
     private final BodyDecoder bodies;
     private final Consumer<Outcome> completed;
+    private final PendingRequests.Source pending;
 
     /** In request order. Invariant: at most one, or all are pipelined. */
     private final Deque<Exchange<?>> running = new ArrayDeque<>();
@@ -72,6 +74,7 @@ final class Dispatcher {
         this.memory = memory;
         this.bodies = bodies;
         this.completed = completed;
+        this.pending = server.pending().open();
     }
 
     boolean isIdle() {
@@ -262,6 +265,10 @@ final class Dispatcher {
         long begun = exchange.time().begin();
         CompletionStage<Reply> handled = exchange.start();
         exchange.time().end(begun);
+        if (exchange.isMonitored()) {
+            long sinceNanos = started.atNanos() + exchange.expectedWait().toNanos();
+            pending.begin(exchange, exchange.apiName(), sinceNanos);
+        }
         var unused =
                 handled.whenComplete(
                         (reply, failure) -> {
@@ -283,6 +290,7 @@ final class Dispatcher {
         release(started.shared());
         memory.held().release(started.heldBytes());
         ErrorCode code = outcome.failure();
+        pending.finish(exchange, code != null);
         server.traffic()
                 .completed(
                         exchange.apiName(),
@@ -324,6 +332,12 @@ final class Dispatcher {
         if (!running.isEmpty() && running.getFirst().yieldsToNextRequest()) {
             running.getFirst().cancel();
         }
+    }
+
+    /** The client is gone, and waits for nothing. */
+    void onDisconnected() {
+        pending.close();
+        cancelAll();
     }
 
     /** Asks the running requests to complete early. */

@@ -22,6 +22,7 @@ import io.kq.runtime.Bugs;
 import io.kq.runtime.Invariant;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,7 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
     private final RequestTime time;
     private final List<Runnable> cancellations = new ArrayList<>(1);
 
+    private Duration expectedWait = Duration.ZERO;
     private boolean cancelled;
     private @Nullable Outcome outcome;
 
@@ -95,6 +97,42 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
     boolean isLongPoll() {
         ApiKeys key = route.api().key();
         return key == ApiKeys.FETCH || key == ApiKeys.JOIN_GROUP || key == ApiKeys.SYNC_GROUP;
+    }
+
+    /**
+     * Whether its age says that the node has stalled. Other requests wait for the members of a
+     * group, or take as long as the operation that they ask for.
+     */
+    boolean isMonitored() {
+        return switch (route.api().key()) {
+            case PRODUCE,
+                    FETCH,
+                    LIST_OFFSETS,
+                    OFFSET_FOR_LEADER_EPOCH,
+                    OFFSET_COMMIT,
+                    OFFSET_FETCH,
+                    HEARTBEAT,
+                    CONSUMER_GROUP_HEARTBEAT,
+                    SHARE_GROUP_HEARTBEAT,
+                    SHARE_FETCH,
+                    SHARE_ACKNOWLEDGE,
+                    INIT_PRODUCER_ID,
+                    ADD_PARTITIONS_TO_TXN,
+                    ADD_OFFSETS_TO_TXN,
+                    TXN_OFFSET_COMMIT,
+                    END_TXN ->
+                    true;
+            default -> false;
+        };
+    }
+
+    Duration expectedWait() {
+        return expectedWait;
+    }
+
+    @Override
+    public void expectWait(Duration wait) {
+        expectedWait = wait;
     }
 
     /** Whether it waits only for a better response, which must not delay the client's others. */

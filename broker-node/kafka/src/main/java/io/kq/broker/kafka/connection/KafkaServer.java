@@ -8,6 +8,8 @@ import io.kq.broker.net.KafkaTraffic;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Threads;
+import io.kq.runtime.work.PendingRequests;
+import io.kq.runtime.work.WorkAge;
 import io.netty.channel.Channel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
@@ -15,6 +17,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +64,7 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
                         new CloseLog(clock),
                         outdatedClients,
                         new TimeoutChecks(),
+                        new PendingRequests(clock),
                         clock);
         this.loader = () -> new ApiTable(handlers, features);
     }
@@ -94,6 +98,11 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
     /** Applies a changed {@link ConnectionLimits#inflightBytesMax}. */
     public void resizeMemory(long inflightBytesMax) {
         context.memory().resize(inflightBytesMax);
+    }
+
+    /** The request that has waited longest for its handler. */
+    public Optional<WorkAge> oldestRequest() {
+        return context.pending().oldest();
     }
 
     /** The memory that requests and responses are charged for. */

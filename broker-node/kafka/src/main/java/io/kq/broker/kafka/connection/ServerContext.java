@@ -4,6 +4,7 @@ import io.kq.broker.health.OutdatedClients;
 import io.kq.broker.kafka.Authenticator;
 import io.kq.broker.net.KafkaTraffic;
 import io.kq.runtime.Clock;
+import io.kq.runtime.work.PendingRequests;
 
 /** What all Kafka connections of a node share. */
 record ServerContext(
@@ -14,4 +15,5 @@ record ServerContext(
         CloseLog closeLog,
         OutdatedClients outdatedClients,
         TimeoutChecks timeoutChecks,
+        PendingRequests pending,
         Clock clock) {}

@@ -61,13 +61,15 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
         ReadAhead ahead =
                 connection.state(
                         ReadAhead.class, () -> operations.readAhead(connection.eventLoop()));
+        PollLimits limits = limits(request.body(), request.version(), connection);
+        request.expectWait(limits.waitMax());
         SliceFetch fetch =
                 operations.fetch(
                         request.context(),
                         partitions,
                         new SliceConsumer(
                                 isolation, request.body().rackId(), connection.listenerName()),
-                        limits(request.body(), request.version(), connection),
+                        limits,
                         connection.eventLoop(),
                         ahead);
         CompletableFuture<Reply> reply =

@@ -69,6 +69,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequestData> {
                                 () -> operations.pipeline(connection.eventLoop()))
                         .submit(request.context(), command);
         request.onCancel(pending::abandon);
+        request.expectWait(pending.delay());
         return pending.results()
                 .thenApply(results -> reply(request, command, results, pending.throttle()));
     }

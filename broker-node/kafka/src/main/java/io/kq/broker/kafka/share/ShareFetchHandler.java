@@ -58,6 +58,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
                 new MemberRequest(
                         shares, request, body.groupId(), body.memberId(), body.isRenewAck());
         ShareFetchLimits limits = limits(body, ClientSoftware.of(request.connection()));
+        request.expectWait(limits.waitMax());
         List<TopicIdPartition> named = named(body, member);
         List<TopicIdPartition> forgotten = forgotten(body);
         ShareSession session = null;

@@ -17,10 +17,12 @@ import io.kq.kafka.shaded.common.protocol.ApiMessage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.ManualClock;
+import io.kq.runtime.work.WorkAge;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -116,6 +118,10 @@ final class TestServer implements Authenticator, KafkaTraffic, AutoCloseable {
     /** Buffers, as opposed to what is charged for them. */
     long allocatedBytes() {
         return allocator.metric().usedDirectMemory() + allocator.metric().usedHeapMemory();
+    }
+
+    Optional<WorkAge> oldestRequest() {
+        return server.oldestRequest();
     }
 
     long chargedBytes() {
