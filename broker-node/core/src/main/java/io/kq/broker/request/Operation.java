@@ -42,7 +42,7 @@ public enum Operation {
     LIST_TOPICS(Audit.NONE, filter(TOPIC)),
     DELETE_TOPICS(Audit.EACH, named(DELETE, TOPIC)),
     /** Create on the new name and Delete on the old one. {@code RestoreAccess} has the rest. */
-    RESTORE_TOPICS(Audit.EACH, named(CREATE, TOPIC), named(DELETE, TOPIC)),
+    RESTORE_TOPICS(Audit.EACH, named(CREATE, TOPIC), named(DELETE, TOPIC), named(ALTER, CLUSTER)),
     CREATE_PARTITIONS(Audit.EACH, named(ALTER, TOPIC)),
 
     DESCRIBE_CONFIGS(

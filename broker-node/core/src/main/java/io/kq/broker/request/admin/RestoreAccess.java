@@ -44,7 +44,7 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
         }
         if (restricted.orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6))) {
             // Who may change ACLs already decides who reads what.
-            context.require(Operation.ALTER_ACLS, Resource.CLUSTER);
+            context.require(Operation.RESTORE_TOPICS, Resource.CLUSTER);
         }
         if (opensUnlistedTopics && hasAcl(name, image) && !hasAcl(newName, image)) {
             throw new RejectedException(
