@@ -115,6 +115,11 @@ public final class MeteredObjectStore implements ObjectStore {
     }
 
     @Override
+    public Optional<String> archival(String key) throws ObjectStoreException {
+        return metered(Request.GET, 0, () -> store.archival(key));
+    }
+
+    @Override
     public void delete(String key) throws ObjectStoreException {
         metered(
                 Request.DELETE,

@@ -2,6 +2,7 @@ package io.kq.log.remote;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Immutable objects by key, as in an S3 bucket. Reads and lists see every write that has returned.
@@ -54,6 +55,14 @@ public interface ObjectStore extends AutoCloseable {
             }
             afterKey = page.get(PAGE_MAX - 1).key();
         }
+    }
+
+    /**
+     * Why a {@linkplain StoredObject#cold cold} object cannot be read; empty if it can, or is gone.
+     * Unlike a read, this does not move it back to a dearer storage tier.
+     */
+    default Optional<String> archival(String key) throws ObjectStoreException {
+        return Optional.empty();
     }
 
     /** Deletes an object if it exists. */

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,6 +42,7 @@ public final class MemoryObjectStore implements ObjectStore {
     private final NavigableMap<String, byte[]> objects = new TreeMap<>();
     private final Map<Request, Integer> counts = new EnumMap<>(Request.class);
     private final List<Runnable> delayed = new ArrayList<>();
+    private final Map<String, Boolean> archivedByKey = new TreeMap<>();
     private Faults faults = Faults.NONE;
     private int resumeCount;
     private int stalledCount;
@@ -90,6 +92,17 @@ public final class MemoryObjectStore implements ObjectStore {
         objects.put(key, bytes.clone());
     }
 
+    /** Moves an object to a cold storage class, in which it may be unreadable. */
+    public synchronized void makeCold(String key, boolean archived) {
+        archivedByKey.put(key, archived);
+    }
+
+    @Override
+    public synchronized Optional<String> archival(String key) {
+        return Optional.of(key + " is archived")
+                .filter(any -> archivedByKey.getOrDefault(key, false));
+    }
+
     /** Deletes an object without a request. */
     public synchronized void remove(String key) {
         objects.remove(key);
@@ -132,6 +145,10 @@ public final class MemoryObjectStore implements ObjectStore {
         if (bytes == null) {
             throw ObjectStoreException.notFound(location(), key);
         }
+        Optional<String> archived = archival(key);
+        if (archived.isPresent()) {
+            throw new ObjectStoreException(Kind.REJECTED, archived.get());
+        }
         return bytes;
     }
 
@@ -142,7 +159,13 @@ public final class MemoryObjectStore implements ObjectStore {
         return objects.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
                 .filter(object -> object.getKey().compareTo(afterKey) > 0)
                 .limit(countMax)
-                .map(object -> new StoredObject(object.getKey(), object.getValue().length, 0))
+                .map(
+                        object ->
+                                new StoredObject(
+                                        object.getKey(),
+                                        object.getValue().length,
+                                        0,
+                                        archivedByKey.containsKey(object.getKey())))
                 .toList();
     }
 

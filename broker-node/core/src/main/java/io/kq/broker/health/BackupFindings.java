@@ -75,7 +75,8 @@ public final class BackupFindings {
                                     + ": "
                                     + copyProblems.get(0)
                                     + ".",
-                            "A restore would lack records. The leader uploads lost objects again.",
+                            "A restore would lack records. The leader uploads lost objects again if"
+                                    + " it can.",
                             "check the bucket's lifecycle rules",
                             "kq server verify"));
         }

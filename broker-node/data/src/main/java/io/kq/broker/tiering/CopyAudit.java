@@ -23,13 +23,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for lost objects among those whose records a leader still has, and uploads them again. Each
- * pass lists them all, and downloads a few blocks after those of the last pass. One thread at a
- * time; blocking.
+ * Looks for a partition's lost and archived objects; each pass lists them all. With the cluster
+ * backup it also checks those whose records the leader still has, a few blocks in each pass, and
+ * uploads lost ones again. One thread at a time; blocking.
  */
 final class CopyAudit {
     private static final Logger LOG = LoggerFactory.getLogger(CopyAudit.class);
     private static final int UPLOAD_INTERVALS_PER_PASS = 12;
+
+    /** A day by default, which is how often lifecycle rules run. */
+    private static final int UPLOAD_INTERVALS_PER_PASS_WITHOUT_BACKUP = 288;
+
+    private static final int PROBES_PER_PASS = 32;
     private static final int READ_BLOCKS_MAX = 16;
     private static final int READ_BYTES_MAX = 1 << 20;
 
@@ -43,8 +48,10 @@ final class CopyAudit {
     /** Where the downloads go on; -1: anywhere, so that successive leaders read other blocks. */
     private long readEnd = -1;
 
-    /** A read would move an object back from a cheaper tier, so a pass tries only the oldest. */
-    private boolean hasTriedCold;
+    /** Where the probes of cold objects go on. It stays before an archived one. */
+    private long probedEnd;
+
+    private int probeCount;
 
     private Optional<String> unrepaired = Optional.empty();
     private volatile Optional<String> problem = Optional.empty();
@@ -76,15 +83,9 @@ final class CopyAudit {
     boolean step(TierPointer pointer, boolean isBackup, Moment now) throws IOException {
         // A step that keeps failing must not take every turn from the uploads.
         postpone(1, now);
-        long start = Math.max(pointer.startOffset(), log.localStartOffset());
         StoredTier stored = new StoredTier(services.store(), TierKeys.of(log.id(), pointer));
-        listedEnd = Math.max(listedEnd, start);
-        boolean listing = listedEnd < pointer.endOffset();
-        Optional<TierEntry> lost = listing ? findMissing(stored, pointer) : Optional.empty();
-        boolean last = lost.isEmpty() && listedEnd >= pointer.endOffset();
-        if (last && start < pointer.endOffset() && unrepaired.isEmpty()) {
-            lost = findCorrupt(stored, pointer, start);
-        }
+        Optional<TierEntry> lost = findRepairable(stored, pointer);
+        boolean last = listedEnd >= pointer.endOffset();
         if (lost.isPresent()) {
             if (!repair(stored, lost.get())) {
                 if (isBackup) {
@@ -97,28 +98,74 @@ final class CopyAudit {
         if (last) {
             endPass();
         }
-        postpone(last ? UPLOAD_INTERVALS_PER_PASS : 0, now);
+        postpone(last ? intervalsPerPass() : 0, now);
         return true;
+    }
+
+    private int intervalsPerPass() {
+        return backsUp() || problem.isPresent()
+                ? UPLOAD_INTERVALS_PER_PASS
+                : UPLOAD_INTERVALS_PER_PASS_WITHOUT_BACKUP;
+    }
+
+    private boolean backsUp() {
+        return services.image().get().brokerConfigs().backsUp();
+    }
+
+    /** A lost object whose records the leader still has. */
+    private Optional<TierEntry> findRepairable(StoredTier stored, TierPointer pointer)
+            throws ObjectStoreException {
+        long repairsFrom =
+                backsUp()
+                        ? Math.max(pointer.startOffset(), log.localStartOffset())
+                        : pointer.endOffset();
+        listedEnd = Math.max(listedEnd, pointer.startOffset());
+        try {
+            Optional<TierEntry> lost =
+                    listedEnd < pointer.endOffset()
+                            ? findMissing(stored, pointer, repairsFrom)
+                            : Optional.empty();
+            return lost.isEmpty()
+                            && listedEnd >= pointer.endOffset()
+                            && repairsFrom < pointer.endOffset()
+                    ? findCorrupt(stored, pointer, repairsFrom)
+                    : lost;
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.REJECTED) {
+                throw e;
+            }
+            // An archived object or manifest stays so, however often it is tried.
+            unrepaired = Optional.of(e.getMessage());
+            listedEnd = pointer.endOffset();
+            return Optional.empty();
+        }
     }
 
     private void endPass() {
         problem = unrepaired;
+        if (unrepaired.isEmpty() && probeCount < PROBES_PER_PASS) {
+            probedEnd = 0;
+        }
         unrepaired = Optional.empty();
-        hasTriedCold = false;
+        probeCount = 0;
         listedEnd = 0;
+    }
+
+    private static Optional<String> lossOf(String key) {
+        return Optional.of("the object " + key + " is missing or damaged");
     }
 
     private boolean repair(StoredTier stored, TierEntry object) throws IOException {
         String key = stored.keys().of(object);
-        problem = Optional.of("the object " + key + " is missing or damaged");
+        problem = lossOf(key);
         LOG.warn("An object is missing or damaged, uploading its records again key={}", key);
         int level = services.image().get().cluster().metadataVersion();
         return new ObjectRepair(log, stored, level >= FeatureLevel.METADATA_0_5).run(object);
     }
 
     /** Compares one page of the listing with the manifest. */
-    private Optional<TierEntry> findMissing(StoredTier stored, TierPointer pointer)
-            throws ObjectStoreException {
+    private Optional<TierEntry> findMissing(
+            StoredTier stored, TierPointer pointer, long repairsFrom) throws ObjectStoreException {
         TierKeys keys = stored.keys();
         Manifest manifest = stored.manifest(pointer);
         TierEntry first = manifest.objectAt(listedEnd, stored).orElseThrow();
@@ -130,20 +177,38 @@ final class CopyAudit {
             TierEntry entry = manifest.objectAt(listedEnd, stored).orElseThrow();
             StoredObject found = page.get(entry.name());
             if (found != null && found.sizeBytes() >= entry.sizeBytes() + entry.footerBytes()) {
-                if (found.cold() && !hasTriedCold) {
-                    unrepaired = stored.archival(found).or(() -> unrepaired);
-                    hasTriedCold = true;
-                }
-                listedEnd = entry.endOffset();
-            } else if (entry.isHole() || stored.isIntact(entry)) {
-                // A hole is a loss that an operator has accepted. Otherwise the page has ended.
-                listedEnd = entry.endOffset();
+                probe(found, entry);
+            } else if (page.size() == ObjectStore.PAGE_MAX
+                    && entry.name().compareTo(page.lastKey()) > 0
+                    && !entry.equals(first)) {
                 break;
-            } else {
-                return Optional.of(entry);
+            } else if (!entry.isHole()) {
+                // A hole is a loss that an operator has accepted.
+                if (entry.endOffset() <= repairsFrom) {
+                    unrepaired = unrepaired.or(() -> lossOf(keys.of(entry)));
+                } else if (!stored.isIntact(entry)) {
+                    return Optional.of(entry);
+                }
             }
+            listedEnd = entry.endOffset();
         }
         return Optional.empty();
+    }
+
+    /** A listing does not show whether a cold object can be read, so each costs a request. */
+    private void probe(StoredObject object, TierEntry entry) throws ObjectStoreException {
+        boolean isNext = entry.endOffset() > probedEnd;
+        boolean isOldest = probeCount == 0;
+        if (object.cold()
+                && unrepaired.isEmpty()
+                && probeCount < PROBES_PER_PASS
+                && (isNext || isOldest)) {
+            unrepaired = services.store().archival(object.key());
+            probeCount++;
+            if (isNext && unrepaired.isEmpty()) {
+                probedEnd = entry.endOffset();
+            }
+        }
     }
 
     private Optional<TierEntry> findCorrupt(StoredTier stored, TierPointer pointer, long start)

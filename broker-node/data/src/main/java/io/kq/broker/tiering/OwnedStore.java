@@ -8,6 +8,7 @@ import io.kq.log.remote.StoredObject;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A store in which a put or delete begins only while this cluster is known to own it. A step of
@@ -60,6 +61,11 @@ record OwnedStore(ObjectStore store, StoreOwnership ownership, Clock clock) impl
     public List<StoredObject> list(String prefix, String afterKey, int countMax)
             throws ObjectStoreException {
         return store.list(prefix, afterKey, countMax);
+    }
+
+    @Override
+    public Optional<String> archival(String key) throws ObjectStoreException {
+        return store.archival(key);
     }
 
     @Override

@@ -8,8 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The records of one restore point, and the retention that applied to them at its cut. */
-public record PointPromise(long takenAtMillis, Map<TierId, Topic> topics) {
+/**
+ * The records of one restore point, and the retention that applied to them at its cut.
+ *
+ * @param recordsExpiry whether every sweep since its cut has left an {@link ExpiredEnd}
+ */
+public record PointPromise(long takenAtMillis, Map<TierId, Topic> topics, boolean recordsExpiry) {
+
+    /** Of a point whose sweeps may have left no record. */
+    public PointPromise(long takenAtMillis, Map<TierId, Topic> topics) {
+        this(takenAtMillis, topics, false);
+    }
 
     /**
      * One topic of the point.

@@ -1,11 +1,7 @@
 package io.kq.broker.tiering;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
-import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.retention.RetentionPolicy;
 import java.util.List;
@@ -36,26 +32,8 @@ final class RetentionChanges {
         return storedMillis.equals(OptionalLong.of(changedMillis));
     }
 
-    /** The time is in the object's name, so that a failing overwrite cannot stop the uploads. */
     void share(ObjectStore store, TierKeys keys) throws ObjectStoreException {
-        String prefix =
-                TierKeys.prefixOf(keys.tier()) + keys.partition().partition() + "/retention/";
-        List<StoredObject> earlier =
-                store.listAll(prefix).stream()
-                        .filter(object -> object.name().matches("\\d{1,18}"))
-                        .toList();
-        long newest =
-                earlier.stream()
-                        .mapToLong(object -> Long.parseLong(object.name()))
-                        .max()
-                        .orElse(-1);
-        if (changedMillis > newest) {
-            store.put(prefix + changedMillis, ObjectContent.of("changed\n".getBytes(UTF_8)));
-            for (StoredObject object : earlier) {
-                store.delete(object.key());
-            }
-        }
-        changedMillis = Math.max(changedMillis, newest);
+        changedMillis = new StoredMaximum(store, keys, "retention").raiseTo(changedMillis);
         storedMillis = OptionalLong.of(changedMillis);
     }
 

@@ -265,21 +265,6 @@ public final class StoredTier implements Pages<ObjectStoreException> {
                 entries);
     }
 
-    /** Why a listed object cannot be read in its storage class; empty if it can. */
-    public Optional<String> archival(StoredObject object) throws ObjectStoreException {
-        try {
-            if (object.cold()) {
-                store.get(object.key(), 0, 1);
-            }
-            return Optional.empty();
-        } catch (ObjectStoreException e) {
-            if (e.kind() != Kind.REJECTED) {
-                throw e;
-            }
-            return Optional.of(e.getMessage());
-        }
-    }
-
     /** Whether its footer can be read. */
     boolean isIntact(TierEntry object) throws ObjectStoreException {
         try {

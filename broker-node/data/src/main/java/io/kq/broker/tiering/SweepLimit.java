@@ -7,6 +7,7 @@ import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the newest pointer with which one partition may be swept. After such a sweep, every older
  * restore point has only what that pointer's manifest lists. So whatever it has dropped must have
- * expired by the retention at each point's cut. One thread at a time; blocking.
+ * expired by the retention at each point's cut, which it records as the {@link ExpiredEnd}. One
+ * thread at a time; blocking.
  */
 final class SweepLimit {
     private static final int OBJECTS_PER_STEP = 64;
@@ -104,11 +106,21 @@ final class SweepLimit {
             return false;
         }
         long laterBytes = current.sizeBytes() + log.bytesFrom(current.endOffset());
-        older.removeIf(pin -> pin.range().startOffset() >= start || pin.isDisplacedBy(laterBytes));
-        return !keepsDeleted
-                || older.isEmpty()
-                || (haveExpired(keys, purgedEnd, start, older, now)
-                        && haveListedExpired(stored, purgedEnd, start, older, now));
+        older.removeIf(pin -> pin.range().startOffset() >= start);
+        if (older.isEmpty()) {
+            return true;
+        }
+        older.removeIf(pin -> pin.isDisplacedBy(laterBytes));
+        if (keepsDeleted
+                && !older.isEmpty()
+                && !(haveExpired(keys, purgedEnd, start, older, now)
+                        && haveListedExpired(stored, pins, start, older, now))) {
+            return false;
+        }
+        if (services.image().get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_6) {
+            new ExpiredEnd(services.store(), keys).raiseTo(start);
+        }
+        return true;
     }
 
     /**
@@ -116,8 +128,10 @@ final class SweepLimit {
      * for expiry. Like a restore, this uses each point's own manifest, or the next readable one.
      */
     private boolean haveListedExpired(
-            StoredTier stored, long fromOffset, long toOffset, List<Pin> pins, Moment now)
+            StoredTier stored, PointPins points, long toOffset, List<Pin> pins, Moment now)
             throws ObjectStoreException {
+        long fromOffset = points.purgedEnd(stored.keys());
+        long goneEnd = Math.max(fromOffset, new ExpiredEnd(services.store(), stored.keys()).read());
         List<StoredObject> manifests = services.store().listAll(stored.keys().manifestPrefix());
         for (Pin pin : pins) {
             long readSequence = Long.MAX_VALUE;
@@ -128,7 +142,10 @@ final class SweepLimit {
                     continue;
                 }
                 try {
-                    if (listsNeeded(stored, manifest.name(), pin, fromOffset, toOffset, now)) {
+                    Manifest listed = stored.manifest(named(stored.keys(), manifest.name()));
+                    if (listsNeeded(stored, listed, pin, fromOffset, toOffset, now)
+                            || (recordsExpiry(pin, points)
+                                    && hasLostUnexpired(pin, goneEnd, listed, now))) {
                         return false;
                     }
                     readSequence = sequence;
@@ -140,12 +157,36 @@ final class SweepLimit {
         return true;
     }
 
+    private static TierPointer named(TierKeys keys, String manifest) {
+        return new TierPointer(keys.generation(), sequenceOf(manifest), manifest, 0, 0, -1, 0);
+    }
+
+    private static boolean recordsExpiry(Pin pin, PointPins points) {
+        return points.promises().stream()
+                .anyMatch(
+                        point ->
+                                point.takenAtMillis() == pin.takenAtMillis()
+                                        && point.recordsExpiry());
+    }
+
+    /**
+     * Records that no manifest lists any more, and no sweep or purge has removed, are lost. Their
+     * age is too, so they count as being as young as the point.
+     */
+    private static boolean hasLostUnexpired(Pin pin, long goneEnd, Manifest oldest, Moment now) {
+        long lostEnd = Math.min(oldest.startOffset(), pin.range().endOffset());
+        return Math.max(goneEnd, pin.range().startOffset()) < lostEnd
+                && !pin.hasExpired(lostEnd, pin.takenAtMillis(), now.millis());
+    }
+
     private static boolean listsNeeded(
-            StoredTier stored, String name, Pin pin, long fromOffset, long toOffset, Moment now)
+            StoredTier stored,
+            Manifest manifest,
+            Pin pin,
+            long fromOffset,
+            long toOffset,
+            Moment now)
             throws ObjectStoreException {
-        TierPointer named =
-                new TierPointer(stored.keys().generation(), sequenceOf(name), name, 0, 0, -1, 0);
-        Manifest manifest = stored.manifest(named);
         long offset = Math.max(fromOffset, manifest.startOffset());
         while (offset < Math.min(toOffset, manifest.endOffset())) {
             TierEntry entry = manifest.objectAt(offset, stored).orElseThrow();

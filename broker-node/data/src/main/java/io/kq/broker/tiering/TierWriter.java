@@ -114,9 +114,11 @@ final class TierWriter {
 
     /** Any thread. */
     Optional<String> copyProblem() {
+        MetadataImage image = services.image().get();
         return purge.problem()
+                .filter(any -> image.brokerConfigs().backsUp())
                 .or(audit::problem)
-                .filter(any -> services.image().get().brokerConfigs().backsUp());
+                .filter(any -> image.tiers().pointer(log.id()).isPresent());
     }
 
     /** Any thread. */
@@ -303,7 +305,7 @@ final class TierWriter {
         if (!topic.isTiered()) {
             backup.check(topic, stored(pointer), pointer, services.config().uploadInterval(), now);
         }
-        if (services.image().get().brokerConfigs().backsUp() && !backup.isRewriting()) {
+        if (!backup.isRewriting()) {
             auditAndPurge(topic, pointer, known.startOffset(), now);
             if (pending != null) {
                 return;
@@ -346,7 +348,10 @@ final class TierWriter {
             backup.beginRewrite();
         }
         long purgedEnd = backup.purgedEnd(pointer);
-        if (purgedEnd <= manifestStart && purge.isDue(purgedEnd, now) && ownership.check(now)) {
+        if (services.image().get().brokerConfigs().backsUp()
+                && purgedEnd <= manifestStart
+                && purge.isDue(purgedEnd, now)
+                && ownership.check(now)) {
             Optional<Manifest> next = purge.step(stored(pointer), pointer, topic.name(), now);
             if (next.isPresent()) {
                 replaceManifest(next.get(), pointer, now);

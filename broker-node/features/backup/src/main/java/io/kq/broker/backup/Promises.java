@@ -1,5 +1,6 @@
 package io.kq.broker.backup;
 
+import io.kq.broker.tiering.ExpiredEnd;
 import io.kq.broker.tiering.PointPromise;
 import io.kq.broker.tiering.PointPromise.Range;
 import io.kq.log.retention.RetentionPolicy;
@@ -124,7 +125,8 @@ final class Promises {
                                 ids.stream().map(this::range).toList()));
             }
         }
-        return new PointPromise(point.takenAtMillis(), Map.copyOf(topics));
+        return new PointPromise(
+                point.takenAtMillis(), Map.copyOf(topics), ExpiredEnd.isRecordedFor(point));
     }
 
     PointPromise.Pin pin(Topic topic, TopicIdPartition id) {

@@ -120,6 +120,11 @@ final class RetryingStore implements ObjectStore {
     }
 
     @Override
+    public Optional<String> archival(String key) throws ObjectStoreException {
+        return retrying(() -> store.archival(key));
+    }
+
+    @Override
     public void delete(String key) throws ObjectStoreException {
         retrying(
                 () -> {

@@ -1,6 +1,7 @@
 package io.kq.broker.restore;
 
 import io.kq.broker.backup.Coverage;
+import io.kq.broker.tiering.ExpiredEnd;
 import io.kq.broker.tiering.ManifestRebuild;
 import io.kq.broker.tiering.StoredTier;
 import io.kq.log.producer.ProducerSnapshot;
@@ -46,6 +47,7 @@ final class TierSearch {
 
     private final long backupMillis;
     private final TierMode mode;
+    private final boolean recordsExpiry;
 
     /** Tells the names that a restore to a point has written since the backup. */
     private final Predicate<String> abandoned;
@@ -77,6 +79,7 @@ final class TierSearch {
         this.topic = topic.name();
         this.known = known;
         this.backupMillis = backup.takenAtMillis();
+        this.recordsExpiry = ExpiredEnd.isRecordedFor(backup);
         this.mode = Coverage.modeOf(topic, backup);
         int index = keys.partition().partition();
         boolean hasPoints = Coverage.backsUp(backup) && index < topic.partitions().size();
@@ -134,6 +137,7 @@ final class TierSearch {
                 new PointManifest(store, keys, topic, known)
                         .find(names.stream().filter(abandoned.negate()).toList(), cutOffset);
         long start = manifest.startOffset();
+        checkExpiredBefore(start);
         End end = intactEnd(manifest, start);
         manifest =
                 checked(
@@ -160,6 +164,24 @@ final class TierSearch {
             }
         }
         return replaced(manifest, start, end);
+    }
+
+    /** A point starts later than at its cut only if those records have expired, or are lost. */
+    private void checkExpiredBefore(long start) throws ObjectStoreException {
+        if (!recordsExpiry || start <= known.startOffset()) {
+            return;
+        }
+        long lostFrom = Math.max(known.startOffset(), new ExpiredEnd(store, keys).read());
+        if (lostFrom < start) {
+            damage.add(
+                    "objects and manifests are missing from "
+                            + keys.logPrefix()
+                            + ", so the records at offsets "
+                            + lostFrom
+                            + " to "
+                            + (start - 1)
+                            + " are lost, although they have not expired");
+        }
     }
 
     /** Looks for lost objects. In a backup they become holes, which its download skips. */
@@ -342,8 +364,8 @@ final class TierSearch {
                                         ? " will find no records"
                                         : " will fail"));
             }
-            if (archived.isEmpty()) {
-                archived = stored.archival(listing.peek());
+            if (archived.isEmpty() && listing.peek().cold()) {
+                archived = store.archival(key);
                 archived.ifPresent(damage::add);
             }
             offset = entry.endOffset();

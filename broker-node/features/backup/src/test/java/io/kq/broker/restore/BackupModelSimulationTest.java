@@ -40,7 +40,7 @@ class BackupModelSimulationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "POINTS_FOLLOW_THE_LOG, keeps its records",
+        "POINTS_FOLLOW_THE_LOG, although they have not expired",
         "RETENTION_IGNORES_JOBS, every accepted job runs",
         "POSITION_IS_ONE_OFFSET, exactly the unfinished jobs"
     })

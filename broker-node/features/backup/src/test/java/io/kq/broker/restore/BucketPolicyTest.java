@@ -73,6 +73,7 @@ class BucketPolicyTest {
 
         store.archived = false;
         verify();
+        assertThat(store.coldReadCount).as("reads, which undo Intelligent-Tiering").isZero();
     }
 
     @ParameterizedTest
@@ -165,6 +166,7 @@ class BucketPolicyTest {
         Predicate<String> locked = key -> false;
         String cold = "";
         boolean archived;
+        int coldReadCount;
         boolean ignoresDeletions;
 
         private void requireUnlocked(String key) throws ObjectStoreException {
@@ -195,10 +197,16 @@ class BucketPolicyTest {
 
         @Override
         public byte[] get(String key, long position, int sizeBytes) throws ObjectStoreException {
+            coldReadCount += key.equals(cold) ? 1 : 0;
             if (archived && key.equals(cold)) {
                 throw new ObjectStoreException(Kind.REJECTED, key + " is archived");
             }
             return lost.store.get(key, position, sizeBytes);
+        }
+
+        @Override
+        public Optional<String> archival(String key) {
+            return Optional.of(key + " is archived").filter(any -> archived && key.equals(cold));
         }
 
         @Override

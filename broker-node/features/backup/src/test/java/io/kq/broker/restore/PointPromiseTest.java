@@ -230,6 +230,51 @@ class PointPromiseTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 18000000", "true, 18000000", "false, -1"})
+    void anObjectThatIsLostWithItsManifestsIsNotTakenForExpired(String tiered, long retention)
+            throws Exception {
+        try (ModelCluster cluster = cluster(FeatureLevel.METADATA_0_5)) {
+            Map<String, String> configs =
+                    Map.of("retention.ms", "" + retention, "remote.storage.enable", tiered);
+            TopicModel topic = backedUp(cluster, "orders", configs);
+            passAnHour(cluster);
+            MemoryObjectStore bucket = cluster.node.bucket;
+            String key = cluster.objectsWith(topic, 0).get(0);
+            String partition = key.substring(0, key.indexOf("/log/"));
+            List<String> promised =
+                    bucket.keys().stream().filter(one -> one.startsWith(partition)).toList();
+            cluster.deleteRecords(topic, 10);
+            topic.damagedUntilMillis = cluster.now();
+            cluster.produce(topic, 10, Duration.ZERO);
+            cluster.run(SETTLE);
+            for (String one : bucket.keys()) {
+                if (promised.contains(one) || listsObject(bucket, one, key)) {
+                    bucket.remove(one);
+                }
+            }
+            new PointOracle(cluster).checkAll();
+
+            // A sweep must not turn the loss into an expiry.
+            cluster.produce(topic, 10, Duration.ZERO);
+            passAnHour(cluster);
+            new PointOracle(cluster).checkAll();
+
+            if (retention >= 0) {
+                cluster.jump(Duration.ofMillis(retention));
+                cluster.run(SETTLE);
+                topic.damagedUntilMillis = 0;
+                new PointOracle(cluster).checkAll();
+            }
+        }
+    }
+
+    private static boolean listsObject(MemoryObjectStore bucket, String key, String objectKey) {
+        return key.endsWith(".manifest")
+                && new String(bucket.bytes(key), UTF_8)
+                        .contains(objectKey.substring(objectKey.lastIndexOf('/') + 1));
+    }
+
     @Test
     void aFlippedBitIsReportedUntilItIsRepairedInEveryPoint() throws Exception {
         try (ModelCluster cluster = cluster(FeatureLevel.METADATA_0_5)) {

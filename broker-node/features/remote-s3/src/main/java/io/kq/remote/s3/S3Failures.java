@@ -57,6 +57,21 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
                 && code(refusal).isEmpty();
     }
 
+    /** The response to a HEAD request has no body, and so no error code. */
+    static boolean isNotFound(RuntimeException failure) {
+        return failure instanceof AwsServiceException refusal && refusal.statusCode() == 404;
+    }
+
+    String archived(String key, String evidence) {
+        return "the object "
+                + bucket
+                + "/"
+                + key
+                + " is archived: restore it, and remove the lifecycle rule that archived it ("
+                + evidence
+                + ")";
+    }
+
     /**
      * Classifies a failure.
      *
@@ -109,14 +124,7 @@ record S3Failures(StoreUrl.Bucket bucket, BucketAccess access) {
         }
         if (code.equals("InvalidObjectState")) {
             return new ObjectStoreException(
-                    Kind.REJECTED,
-                    "the object "
-                            + bucket
-                            + "/"
-                            + key
-                            + " is archived: restore it, and remove the lifecycle rule that"
-                            + " archived it"
-                            + response);
+                    Kind.REJECTED, archived(key, "HTTP " + status + " " + code));
         }
         if (status == 403) {
             // Without s3:ListBucket, S3 reports a missing object in this way too.

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -23,6 +24,8 @@ import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.HeadObjectRequest;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
@@ -30,7 +33,7 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /**
- * Objects in an S3 bucket. It uses only four requests, which every compatible server has: a segment
+ * Objects in an S3 bucket. It uses only five requests, which every compatible server has: a segment
  * fits into one PUT, so there are no multipart uploads to clean up.
  */
 final class S3ObjectStore implements ObjectStore {
@@ -246,6 +249,38 @@ final class S3ObjectStore implements ObjectStore {
         } catch (RuntimeException e) {
             throw failures.of(e, "s3:ListBucket", prefix, 0);
         }
+    }
+
+    @Override
+    public Optional<String> archival(String key) throws ObjectStoreException {
+        HeadObjectRequest request =
+                HeadObjectRequest.builder()
+                        .bucket(bucket.name())
+                        .key(pathOf(key))
+                        .overrideConfiguration(timeout(0))
+                        .build();
+        S3Client client = connection.client();
+        try {
+            return archiveOf(client.headObject(request)).map(tier -> failures.archived(key, tier));
+        } catch (RuntimeException e) {
+            if (S3Failures.isNotFound(e)) {
+                return Optional.empty();
+            }
+            throw failures.of(e, GET, key, 0);
+        }
+    }
+
+    /** A restored object keeps its class, unless that is Intelligent-Tiering. */
+    private static Optional<String> archiveOf(HeadObjectResponse object) {
+        if (String.valueOf(object.restore()).contains("ongoing-request=\"false\"")) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(object.archiveStatusAsString())
+                .or(
+                        () ->
+                                Optional.ofNullable(object.storageClassAsString())
+                                        .filter(COLD_CLASSES::contains)
+                                        .filter(name -> !name.equals("INTELLIGENT_TIERING")));
     }
 
     /** Leaves out what no put has written, such as the folder markers of web consoles. */

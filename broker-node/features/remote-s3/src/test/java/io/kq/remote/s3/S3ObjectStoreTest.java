@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -145,6 +147,41 @@ class S3ObjectStoreTest implements ObjectStoreContract {
         assertThat(store.list("", "", 10))
                 .map(StoredObject::cold)
                 .containsExactly(true, true, false, false);
+    }
+
+    @Test
+    void tellsWithoutReadingItWhetherAnObjectIsArchived() throws IOException {
+        String type = "x-amz-storage-class";
+        String restore = "x-amz-restore";
+        String restored =
+                "ongoing-request=\"false\", expiry-date=\"Fri, 21 Dec 2012 00:00:00 GMT\"";
+
+        assertThat(archival(200, Map.of(type, "DEEP_ARCHIVE")).orElseThrow())
+                .contains("is archived", "DEEP_ARCHIVE");
+        assertThat(archival(200, Map.of(type, "GLACIER", restore, "ongoing-request=\"true\"")))
+                .isPresent();
+        assertThat(archival(200, Map.of(type, "GLACIER", restore, restored))).isEmpty();
+        assertThat(archival(200, Map.of(type, "INTELLIGENT_TIERING"))).isEmpty();
+        assertThat(
+                        archival(
+                                200,
+                                Map.of(
+                                        type,
+                                        "INTELLIGENT_TIERING",
+                                        "x-amz-archive-status",
+                                        "ARCHIVE_ACCESS")))
+                .isPresent();
+        assertThat(archival(404, Map.of())).isEmpty();
+    }
+
+    private Optional<String> archival(int status, Map<String, String> headers) throws IOException {
+        server.faults.add(
+                exchange -> {
+                    headers.forEach(exchange.getResponseHeaders()::add);
+                    boolean isHead = exchange.getRequestMethod().equals("HEAD");
+                    MockS3.respond(exchange, isHead ? status : 400, new byte[0]);
+                });
+        return store.archival("a");
     }
 
     @Test
