@@ -346,7 +346,7 @@ groups:
           docs: "docs/reference/health.md#kqmirrorbehind"
 
       - alert: KqMirrorFailing
-        expr: kq_health_findings{finding=~"mirror_stopped|mirror_failing|mirror_late_writes"} > 0
+        expr: kq_health_findings{finding=~"mirror_stopped|mirror_failing|mirror_late_writes|mirror_access"} > 0
         for: 5m
         labels:
           severity: warning

@@ -56,8 +56,12 @@ final class SelectionOptions {
     String rate = "0";
 
     @Option(
-            names = "--replace",
-            description = "Replace the filters and the rate of an existing mirror.")
+            names = "--accept",
+            paramLabel = "NAME",
+            description = "Accept a difference in access, or widen the scope. Repeatable.")
+    List<String> accepted = new ArrayList<>();
+
+    @Option(names = "--replace", description = "Replace these options of an existing mirror.")
     boolean replace;
 
     @Option(names = "--dry-run", description = "List what would not arrive, and change nothing.")
@@ -77,7 +81,8 @@ final class SelectionOptions {
                         rate(rate)),
                 reverse,
                 replace,
-                dryRun);
+                dryRun,
+                accepted);
     }
 
     private static MirrorSelection.Part part(String name) {

@@ -14,9 +14,22 @@ public sealed interface MirrorCommand {
      *     ends
      * @param replace an existing mirror gets the selection; its topics stay
      * @param validateOnly changes nothing, and lists what would not arrive
+     * @param accepted differences in access that are only warnings from now on ({@code
+     *     access:User:alice}), and this cluster's topics whose access the mirror may change ({@code
+     *     scope:payroll}, or {@code scope} for all)
      */
-    record Create(MirrorSelection selection, boolean reverse, boolean replace, boolean validateOnly)
-            implements MirrorCommand {}
+    record Create(
+            MirrorSelection selection,
+            boolean reverse,
+            boolean replace,
+            boolean validateOnly,
+            List<String> accepted)
+            implements MirrorCommand {
+        public Create(
+                MirrorSelection selection, boolean reverse, boolean replace, boolean validateOnly) {
+            this(selection, reverse, replace, validateOnly, List.of());
+        }
+    }
 
     /** Stops copying. The topics stay read-only. */
     record Pause() implements MirrorCommand {}

@@ -10,7 +10,7 @@ public record MirrorNote(String mirror, Kind kind, String key, String value) imp
 
     /** The names are stored. The {@linkplain #isExtended extended} ones come last. */
     public enum Kind {
-        /** An ACL or membership that follows the source: the mirror has created or adopted it. */
+        /** An ACL or membership that follows the source, or an accepted difference in access. */
         ACL,
         /** The same for a quota. */
         QUOTA,

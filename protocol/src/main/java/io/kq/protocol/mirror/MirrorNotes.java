@@ -9,8 +9,10 @@ import io.kq.protocol.quota.QuotaEntity;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The stored keys and values of {@linkplain MirrorNote notes}.
@@ -42,9 +44,35 @@ public final class MirrorNotes {
     /** What a partition lacked at its failover. */
     public record Loss(long sourceEndOffset, long lagMillis, String detail) {}
 
+    /** How an entry, such as an ACL, has come to follow the source. */
+    public enum Origin {
+        /** Either way. The only value below {@code metadata.version} 10. */
+        UNKNOWN("true"),
+        /** The mirror has created it. */
+        CREATED("created"),
+        /** It was here before. */
+        ADOPTED("adopted");
+
+        private final String text;
+
+        Origin(String text) {
+            this.text = text;
+        }
+
+        private static Origin parse(String text) {
+            return Stream.of(values())
+                    .filter(one -> one.text.equals(text))
+                    .findAny()
+                    .orElse(UNKNOWN);
+        }
+    }
+
+    private static final String ACCEPTED_PREFIX = "Accepted ";
+
     private static final int LOSS_LENGTH_MAX = 1_000;
 
     private static final Format<Boolean> FLAG = new Format<>(set -> set ? "true" : "", any -> true);
+    private static final Format<Origin> ORIGIN = new Format<>(one -> one.text, Origin::parse);
     private static final Format<String> TEXT = new Format<>(text -> text, text -> text);
     private static final Format<Long> NUMBER = new Format<>(String::valueOf, Long::valueOf);
     private static final Format<Loss> LOSS =
@@ -73,8 +101,8 @@ public final class MirrorNotes {
     private MirrorNotes() {}
 
     /** The ACL follows the source. */
-    public static Key<Boolean> acl(AclBinding acl) {
-        return flag(
+    public static Key<Origin> acl(AclBinding acl) {
+        return entry(
                 Kind.ACL,
                 String.format(
                         Locale.ROOT,
@@ -90,39 +118,55 @@ public final class MirrorNotes {
     }
 
     /** The membership follows the source. */
-    public static Key<Boolean> membership(UserMembership one) {
-        return flag(
+    public static Key<Origin> membership(UserMembership one) {
+        return entry(
                 Kind.ACL,
                 "The membership of user '" + one.user() + "' in group '" + one.group() + "'");
     }
 
     /** The quota follows the source. */
-    public static Key<Boolean> quota(QuotaEntity entity, String name) {
+    public static Key<Origin> quota(QuotaEntity entity, String name) {
         String user = entity.user().map(one -> quotaPart("user-principal", one)).orElse("");
         String client = entity.clientId().map(one -> quotaPart("client-id", one)).orElse("");
         String separator = user.isEmpty() || client.isEmpty() ? "" : ", ";
-        return flag(Kind.QUOTA, "The quota " + name + " of " + user + separator + client);
+        return entry(Kind.QUOTA, "The quota " + name + " of " + user + separator + client);
     }
 
     /** The group's config follows the source. */
-    public static Key<Boolean> groupConfig(String group, String name) {
-        return flag(Kind.GROUP_CONFIG, "The config " + name + " of group '" + group + "'");
+    public static Key<Origin> groupConfig(String group, String name) {
+        return entry(Kind.GROUP_CONFIG, "The config " + name + " of group '" + group + "'");
     }
 
     /** The user is deleted with the source's. Its passwords are not copied. */
-    public static Key<Boolean> user(String user) {
-        return flag(Kind.USER, "User '" + user + "'");
+    public static Key<Origin> user(String user) {
+        return entry(Kind.USER, "User '" + user + "'");
     }
 
     /** The credential is deleted with the source's. Its password is not copied. */
-    public static Key<Boolean> mechanism(String user, ScramMechanism mechanism) {
-        return flag(Kind.USER, "The mechanism " + mechanism.saslName() + " of user '" + user + "'");
+    public static Key<Origin> mechanism(String user, ScramMechanism mechanism) {
+        return entry(
+                Kind.USER, "The mechanism " + mechanism.saslName() + " of user '" + user + "'");
     }
 
     /** The credential follows the source, including its password. */
-    public static Key<Boolean> credential(String user, ScramMechanism mechanism) {
-        return flag(
+    public static Key<Origin> credential(String user, ScramMechanism mechanism) {
+        return entry(
                 Kind.USER, "The " + mechanism.saslName() + " credential of user '" + user + "'");
+    }
+
+    /**
+     * The operator has accepted a difference in access. Needs {@code metadata.version} 10. It has
+     * an older kind, because released clients parse the notes in a backup.
+     */
+    public static Key<Boolean> accepted(String name) {
+        return flag(Kind.ACL, ACCEPTED_PREFIX + name);
+    }
+
+    /** The reverse of {@link #accepted}; empty for another key of its kind. */
+    public static Optional<String> acceptedName(String key) {
+        return key.startsWith(ACCEPTED_PREFIX)
+                ? Optional.of(key.substring(ACCEPTED_PREFIX.length()))
+                : Optional.empty();
     }
 
     /** A promotion has fenced the topic on the source. */
@@ -184,6 +228,10 @@ public final class MirrorNotes {
      */
     public static Key<List<String>> failoverHold(UUID topicId) {
         return new Key<>(Kind.FAILOVER_HOLD, topicId.toString(), LIST);
+    }
+
+    private static Key<Origin> entry(Kind kind, String text) {
+        return new Key<>(kind, text, ORIGIN);
     }
 
     private static Key<Boolean> flag(Kind kind, String text) {

@@ -92,7 +92,8 @@ public final class MirrorCodec {
                                     : MirrorAction.MIRROR_ACTION_CREATE)
                     .setSelection(toProto(create.selection()))
                     .setReplace(create.replace())
-                    .setValidateOnly(create.validateOnly());
+                    .setValidateOnly(create.validateOnly())
+                    .addAllAccepted(create.accepted());
         } else if (command instanceof MirrorCommand.Pause) {
             request.setAction(MirrorAction.MIRROR_ACTION_PAUSE);
         } else if (command instanceof MirrorCommand.Resume resume) {
@@ -234,7 +235,8 @@ public final class MirrorCodec {
                             fromProto(request.getSelection()),
                             request.getAction() == MirrorAction.MIRROR_ACTION_REVERSE,
                             request.getReplace(),
-                            request.getValidateOnly());
+                            request.getValidateOnly(),
+                            List.copyOf(request.getAcceptedList()));
             case MIRROR_ACTION_PAUSE -> new MirrorCommand.Pause();
             case MIRROR_ACTION_RESUME ->
                     new MirrorCommand.Resume(

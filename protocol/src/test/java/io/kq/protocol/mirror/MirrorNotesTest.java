@@ -14,13 +14,14 @@ import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNotes.Loss;
+import io.kq.protocol.mirror.MirrorNotes.Origin;
 import io.kq.protocol.quota.QuotaEntity;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those that version 0.5.0 stores, as {@code KIND|key|value}. Never change one. */
+/** The texts are those that releases store, as {@code KIND|key|value}. Never change one. */
 class MirrorNotesTest {
     private static final String ID = "00000000-0000-0001-0000-000000000002";
     private static final TopicIdPartition BY_ID = new TopicIdPartition(UUID.fromString(ID), 3);
@@ -38,9 +39,13 @@ class MirrorNotesTest {
         assertStored(key, true, expected + "|true");
     }
 
+    private static void assertEntry(MirrorNotes.Key<Origin> key, String expected) {
+        assertStored(key, Origin.UNKNOWN, expected + "|true");
+    }
+
     @Test
     void aclsAndMembershipsKeepTheirKeys() {
-        assertFlag(
+        assertEntry(
                 MirrorNotes.acl(
                         new AclBinding(
                                 ResourceType.TOPIC,
@@ -50,7 +55,7 @@ class MirrorNotesTest {
                                 AclOperation.READ,
                                 AclPermission.ALLOW)),
                 "ACL|The ACL ALLOW User:alice READ on LITERAL TOPIC 'orders' from *");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.acl(
                         new AclBinding(
                                 ResourceType.TRANSACTIONAL_ID,
@@ -62,41 +67,50 @@ class MirrorNotesTest {
                                 "10.0.0.0/8")),
                 "ACL|The ACL DENY Group:staff ALL on PREFIXED TRANSACTIONAL_ID 'pay-' from"
                         + " 10.0.0.0/8");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.membership(new UserMembership("staff", "bob")),
                 "ACL|The membership of user 'bob' in group 'staff'");
     }
 
     @Test
     void quotasAndGroupConfigsKeepTheirKeys() {
-        assertFlag(
+        assertEntry(
                 MirrorNotes.quota(
                         new QuotaEntity(Optional.of("alice"), Optional.empty()),
                         "producer_byte_rate"),
                 "QUOTA|The quota producer_byte_rate of user-principal 'alice'");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.quota(
                         new QuotaEntity(Optional.of(""), Optional.of("app")), "request_percentage"),
                 "QUOTA|The quota request_percentage of the default user-principal, client-id"
                         + " 'app'");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.quota(
                         new QuotaEntity(Optional.empty(), Optional.of("")), "consumer_byte_rate"),
                 "QUOTA|The quota consumer_byte_rate of the default client-id");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.groupConfig("jobs", "share.ordering"),
                 "GROUP_CONFIG|The config share.ordering of group 'jobs'");
     }
 
     @Test
     void usersKeepTheirKeys() {
-        assertFlag(MirrorNotes.user("alice"), "USER|User 'alice'");
-        assertFlag(
+        assertEntry(MirrorNotes.user("alice"), "USER|User 'alice'");
+        assertEntry(
                 MirrorNotes.mechanism("alice", SCRAM_SHA_256),
                 "USER|The mechanism SCRAM-SHA-256 of user 'alice'");
-        assertFlag(
+        assertEntry(
                 MirrorNotes.credential("alice", SCRAM_SHA_512),
                 "USER|The SCRAM-SHA-512 credential of user 'alice'");
+    }
+
+    @Test
+    void originsAndAcceptedDifferencesKeepTheTextsOfLevel10() {
+        assertStored(MirrorNotes.user("bob"), Origin.CREATED, "USER|User 'bob'|created");
+        assertStored(MirrorNotes.user("bob"), Origin.ADOPTED, "USER|User 'bob'|adopted");
+        assertFlag(MirrorNotes.accepted("access:User:bob"), "ACL|Accepted access:User:bob");
+        assertThat(MirrorNotes.acceptedName("Accepted scope")).contains("scope");
+        assertThat(MirrorNotes.acceptedName("The membership of user 'a' in group 'b'")).isEmpty();
     }
 
     @Test

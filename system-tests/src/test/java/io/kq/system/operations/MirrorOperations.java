@@ -138,7 +138,7 @@ final class MirrorOperations implements AutoCloseable {
                 .toCompletableFuture()
                 .join();
         transact(true);
-        run(new MirrorCommand.Create(MirrorSelection.ALL, false, false, false)).join();
+        run(new MirrorCommand.Create(MirrorSelection.ALL, false, false, false, ACCEPTED)).join();
         load.begin("kill -9 of a mirror's leader and of its source", victim);
         CompletableFuture<Void> killed = new CompletableFuture<>();
         AtomicInteger count = new AtomicInteger();

@@ -89,6 +89,42 @@ public final class MirrorFindings {
     }
 
     /**
+     * What the operator has not accepted about a mirror's access.
+     *
+     * @param uncheckedPasswords whether users of the copies have passwords that are not followed
+     */
+    public static List<Finding> ofAccess(
+            String mirror, int differences, boolean uncheckedPasswords) {
+        String subject = "Mirror '" + mirror + "'";
+        String accept = "repeat 'kq mirror create " + mirror + "' with --replace --accept ";
+        List<Finding> findings = new ArrayList<>();
+        if (differences > 0) {
+            findings.add(
+                    Finding.of(
+                            FindingKind.MIRROR_ACCESS,
+                            differences,
+                            subject + " has " + differences + " difference(s) in access.",
+                            "Users may have access that was revoked or never granted, or lose"
+                                    + " theirs at a cutover.",
+                            "kq mirror describe " + mirror,
+                            "remove each cause, or " + accept + "NAME"));
+        }
+        if (uncheckedPasswords) {
+            findings.add(
+                    Finding.of(
+                            FindingKind.MIRROR_ACCESS,
+                            1,
+                            subject + " cannot follow the source's passwords.",
+                            "A password that is changed on the source stays valid here.",
+                            "for a kq source, set kq.copy.users=true in its file",
+                            "otherwise make each change here too, and "
+                                    + accept
+                                    + "access:passwords"));
+        }
+        return findings;
+    }
+
+    /**
      * What a mirror still needs from its source after a failover.
      *
      * @param held how many topics have their retention and compaction suspended

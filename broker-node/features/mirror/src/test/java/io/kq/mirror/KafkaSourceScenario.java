@@ -93,7 +93,11 @@ class KafkaSourceScenario {
                             .hasCauseInstanceOf(TopicAuthorizationException.class);
                     assertThat(app.values("orders")).contains("f5");
                     if (version.startsWith("4.")) {
-                        stopAlone(source, app, target, new Operator(admin, "local"));
+                        stopAlone(
+                                source,
+                                app,
+                                target,
+                                new Operator(admin, "local").accepting("access:User:local"));
                     }
                     assertThat(probe("old")).containsExactly(ControllerContact.CONFIRMED);
                     assertThat(probe("tenant")).containsExactly(ControllerContact.CONFIRMED);

@@ -127,8 +127,15 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
     }
 
     void copy(MirrorSelection selection) throws Exception {
+        assertThatThrownBy(() -> operator.accepting().create(selection))
+                .hasMessageContaining("User:local may READ");
+        // Other tests may have left topics, which would keep the wildcards from being copied.
+        List<String> accepted = new ArrayList<>(operator.accepted());
+        target.admin().listTopics().names().get().forEach(name -> accepted.add("scope:" + name));
         assertThat(
-                        operator.run(new MirrorCommand.Create(selection, false, false, true))
+                        operator.run(
+                                        new MirrorCommand.Create(
+                                                selection, false, false, true, accepted))
                                 .differences())
                 .isEmpty();
         assertThat(target.admin().listTopics().names().get()).doesNotContain("orders");
@@ -140,7 +147,12 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
             paid.headers().add("trace", new byte[] {1});
             producer.send(paid).get();
 
-            assertThat(operator.create(selection).differences()).isEmpty();
+            assertThat(
+                            operator.run(
+                                            new MirrorCommand.Create(
+                                                    selection, false, false, false, accepted))
+                                    .differences())
+                    .isEmpty();
             operator.awaitEnd("payments", 3);
             operator.awaitEnd("orders", 4);
             assertThat(target.contents("payments")).isEqualTo(source.contents("payments"));
@@ -154,10 +166,8 @@ record Migration(Side source, Side target, Operator operator, boolean queues) {
             producer.commitTransaction();
         }
         operator.awaitEnd("payments", 4);
-        assertThat(operator.accepting().verify())
-                .singleElement()
-                .asString()
-                .contains("User:local may READ");
+        assertThat(operator.run(new MirrorCommand.Verify(List.of())).warnings())
+                .anyMatch(line -> line.startsWith("Accepted: User:local may READ"));
         assertThat(operator.verify()).isEmpty();
         eventually(
                 "the log start is followed",

@@ -196,6 +196,7 @@ class MirrorIT {
         assertThat(back.verify()).isEmpty();
         assertThat(source.admin().describeAcls(AclBindingFilter.ANY).values().get())
                 .as("the fence, on the way back")
+                .filteredOn(acl -> acl.entry().principal().equals("User:*"))
                 .extracting(acl -> acl.pattern().name())
                 .contains("orders")
                 .doesNotContain("payments");

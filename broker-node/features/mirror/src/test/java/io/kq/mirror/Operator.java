@@ -58,7 +58,7 @@ record Operator(KqAdmin admin, String mirror, List<String> accepted) {
     }
 
     MirrorTask create(MirrorSelection selection) {
-        return run(new MirrorCommand.Create(selection, false, false, false));
+        return run(new MirrorCommand.Create(selection, false, false, false, accepted));
     }
 
     List<String> verify() {

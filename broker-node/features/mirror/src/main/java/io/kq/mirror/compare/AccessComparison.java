@@ -13,92 +13,134 @@ import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.AclRules;
-import io.kq.protocol.acl.PatternType;
+import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.backup.ClusterBackup;
-import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorSelection.Part;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Gathers what decides on access on both clusters, and says what the source does not show. */
 record AccessComparison(Round round, List<String> topics) {
     private static final String DEFAULT_ACCESS = "allow.everyone.if.no.acl.found";
 
+    /** The rules of both clusters, as far as the source shows them. */
+    private record Sides(Set<AclBinding> sourceAcls, AccessModel source, AccessModel local) {}
+
+    /** Reports every difference that concerns the mirror. */
     void run() {
+        Sides sides = read(true).orElse(null);
+        if (sides == null) {
+            return;
+        }
         Report report = round.report();
-        SourceAcls shown = round.reads().acls().orElse(null);
-        if (shown == null) {
-            if (round.local().enforcesAcls()) {
-                report.unchecked("Access: this cluster enforces ACLs, and the source has none.");
-            }
-            return;
-        }
-        if (!round.local().enforcesAcls()) {
-            report.differs(
-                    Deviation.ACCESS,
-                    "authorization.enabled",
-                    "The source enforces ACLs, but this cluster allows everything: set"
-                            + " authorization.enabled.");
-            return;
-        }
-        Optional<ClusterBackup.Rules> exported = round.reads().exported();
-        Set<AclBinding> there = new TreeSet<>(shown.bindings());
-        round.target()
-                .noted(MirrorNote.Kind.FENCE)
-                .forEach(topic -> there.remove(SourceAcls.fence(topic)));
-        exported.ifPresent(
-                rules ->
-                        rules.acls().stream()
-                                .filter(acl -> acl.type() == ResourceType.SUBJECT)
-                                .forEach(there::add));
-        AclRules stored = round.target().image().acls();
-        Set<AclBinding> here = new TreeSet<>(stored.bindings());
-        Set<UserMembership> membersHere = new TreeSet<>(stored.groups().memberships());
-        List<UserMembership> membersThere =
-                exported.map(ClusterBackup.Rules::memberships).orElse(List.copyOf(membersHere));
-        if (round.mode() == Round.Mode.PREVIEW) {
-            here.addAll(there);
-            membersHere.addAll(membersThere);
-        }
-        AccessSettings settings = sourceSettings(there);
-        if (exported.isEmpty() && settings.groupsApply().orElseThrow()) {
-            reportUnknownMembers(there);
-        }
-        new AccessDiff(
-                        new AccessModel(there, membersThere, settings),
-                        new AccessModel(here, membersHere, round.local().accessSettings()),
-                        resources(there, here, exported.isPresent()))
-                .byPrincipal()
-                .forEach((who, what) -> report.differs(Deviation.ACCESS, who.toString(), what));
+        boolean exported = round.reads().exported().isPresent();
+        ComparedResources compared = new ComparedResources(round, topics, sides.sourceAcls());
+        reportUnknownMembers(sides, compared::concernsMirror);
+        AccessDiff diff = new AccessDiff(sides.source(), sides.local(), compared.all(), compared);
+        report(diff.byPrincipal());
+        report(diff.superUsers());
         report.unchecked("How certificates and tokens map to principals.");
         if (!round.skips(Part.SCHEMAS)
                 && round.source().file().find(RemoteCluster.REGISTRY_URL).isPresent()) {
-            warnOfSchemaReaders(there, stored);
-            if (exported.isEmpty()) {
+            warnOfSchemaReaders(sides.sourceAcls(), round.image().acls());
+            if (!exported) {
                 report.unchecked("Access to the source's schema registry.");
             }
         }
     }
 
+    /** Reports only who could use the topics here, but not on the source. */
+    void reportExposure() {
+        Sides sides = read(false).orElse(null);
+        if (sides == null) {
+            return;
+        }
+        List<Resource> resources =
+                topics.stream().map(topic -> new Resource(ResourceType.TOPIC, topic)).toList();
+        reportUnknownMembers(
+                sides, acl -> resources.stream().anyMatch(one -> one.isMatchedBy(acl)));
+        report(
+                new AccessDiff(
+                                sides.source(),
+                                sides.local(),
+                                resources,
+                                (who, resource, wider) -> wider)
+                        .byPrincipal());
+    }
+
+    private void report(Map<Principal, String> differences) {
+        differences.forEach(
+                (who, what) -> round.report().differs(Deviation.ACCESS, who.toString(), what));
+    }
+
+    /**
+     * Empty unless both clusters enforce ACLs.
+     *
+     * @param whole false: a hidden setting counts only if it may widen access to the topics
+     */
+    private Optional<Sides> read(boolean whole) {
+        SourceAcls shown = round.reads().acls().orElse(null);
+        if (shown == null) {
+            if (round.local().enforcesAcls()) {
+                round.report()
+                        .unchecked("Access: this cluster enforces ACLs, and the source has none.");
+            }
+            return Optional.empty();
+        }
+        if (!round.local().enforcesAcls()) {
+            round.report()
+                    .differs(
+                            Deviation.ACCESS,
+                            "authorization.enabled",
+                            "The source enforces ACLs, but this cluster allows everything: set"
+                                    + " authorization.enabled.");
+            return Optional.empty();
+        }
+        Optional<ClusterBackup.Rules> exported = round.reads().exported();
+        Set<AclBinding> there = new TreeSet<>(shown.bindings());
+        there.removeAll(round.fences());
+        exported.ifPresent(
+                rules ->
+                        rules.acls().stream()
+                                .filter(acl -> acl.type() == ResourceType.SUBJECT)
+                                .forEach(there::add));
+        AclRules here = round.image().acls();
+        List<UserMembership> membersHere = List.copyOf(here.groups().memberships());
+        return Optional.of(
+                new Sides(
+                        there,
+                        new AccessModel(
+                                there,
+                                exported.map(ClusterBackup.Rules::memberships).orElse(membersHere),
+                                sourceSettings(there, whole)),
+                        new AccessModel(
+                                here.bindings(), membersHere, round.local().accessSettings())));
+    }
+
     /** With an assumption, which is reported, for each part that the source does not show. */
-    private AccessSettings sourceSettings(Set<AclBinding> acls) {
+    private AccessSettings sourceSettings(Set<AclBinding> acls, boolean whole) {
         AccessSettings shown = AccessSettings.UNKNOWN;
         AccessSettings local = round.local().accessSettings();
         try {
             shown = round.source().admin().accessSettings();
-            if (shown.allowsIfNoAcl().isEmpty() && !local.allowsIfNoAcl().orElseThrow()) {
+            if (whole && shown.allowsIfNoAcl().isEmpty() && !local.allowsIfNoAcl().orElseThrow()) {
                 reportHiddenDefault(acls);
             }
         } catch (SourceException e) {
             round.report().warn(e.getMessage());
         }
-        if (shown.allowsIfNoAcl().isEmpty() && local.allowsIfNoAcl().orElseThrow()) {
+        if (shown.allowsIfNoAcl().isEmpty()
+                && local.allowsIfNoAcl().orElseThrow()
+                && (whole
+                        || withoutAcl(ResourceType.TOPIC, topics, round.image().acls().bindings())
+                                .isPresent())) {
             round.report()
                     .differs(
                             Deviation.ACCESS,
@@ -157,62 +199,34 @@ record AccessComparison(Round round, List<String> topics) {
                 .findFirst();
     }
 
-    private void reportUnknownMembers(Set<AclBinding> acls) {
-        for (AclBinding acl : acls) {
-            if (!acl.principal().isGroup()) {
+    /** The source may have a further member of a denied group, or lack one of an allowed group. */
+    private void reportUnknownMembers(Sides sides, Predicate<AclBinding> relevant) {
+        if (round.reads().exported().isPresent() || !sides.source().groupsApply()) {
+            return;
+        }
+        Set<Principal> withMembers =
+                round.image().acls().groups().memberships().stream()
+                        .map(one -> Principal.group(one.group()))
+                        .collect(Collectors.toSet());
+        for (AclBinding acl : sides.sourceAcls()) {
+            if (!acl.principal().isGroup() || !relevant.test(acl)) {
                 continue;
             }
             round.report().unchecked("The members of user groups, which need kq.copy.users=true.");
-            if (acl.permission() == AclPermission.DENY) {
+            boolean denies = acl.permission() == AclPermission.DENY;
+            if (denies || withMembers.contains(acl.principal())) {
                 round.report()
                         .differs(
                                 Deviation.ACCESS,
                                 acl.principal().toString(),
-                                "The source has denials for "
+                                "The source has "
+                                        + (denies ? "denials" : "grants")
+                                        + " for "
                                         + acl.principal()
-                                        + ", whose members are not copied without"
+                                        + ", whose members are not followed without"
                                         + " kq.copy.users=true.");
             }
         }
-    }
-
-    /** The mirror's topics, and a name for each other case that the ACLs tell apart. */
-    private Set<Resource> resources(
-            Set<AclBinding> there, Set<AclBinding> here, boolean withSubjects) {
-        Set<Resource> named = new LinkedHashSet<>();
-        for (AclBinding acl : Stream.concat(there.stream(), here.stream()).toList()) {
-            if (acl.pattern() == PatternType.PREFIXED) {
-                named.add(new Resource(acl.type(), acl.name() + AccessModel.OTHERS));
-            } else if (!acl.name().equals(AclBinding.ANY_NAME)) {
-                named.add(new Resource(acl.type(), acl.name()));
-            }
-        }
-        Stream.of(ResourceType.values())
-                .forEach(type -> named.add(new Resource(type, AccessModel.OTHERS)));
-        Set<Resource> resources = new LinkedHashSet<>();
-        topics.forEach(topic -> resources.add(new Resource(ResourceType.TOPIC, topic)));
-        resources.add(new Resource(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME));
-        Names topicNames = Names.topics(round.link().selection());
-        Names groupNames = Names.groups(round.link().selection());
-        for (Resource one : named) {
-            boolean compared =
-                    switch (one.type()) {
-                        case TOPIC ->
-                                round.named().isEmpty()
-                                        && topicNames.test(one.name())
-                                        && round.target().image().topic(one.name()).isEmpty();
-                        case GROUP ->
-                                one.name().endsWith(AccessModel.OTHERS)
-                                        || groupNames.test(one.name());
-                        case TRANSACTIONAL_ID -> true;
-                        case SUBJECT -> withSubjects;
-                        default -> false;
-                    };
-            if (compared) {
-                resources.add(one);
-            }
-        }
-        return resources;
     }
 
     /** Kafka's protocol has no ACLs on subjects, and kq's registry needs them. */

@@ -22,6 +22,7 @@ final class AccessDiff {
     private final AccessModel source;
     private final AccessModel local;
     private final Collection<Resource> resources;
+    private final Relevance relevance;
     private final Set<Resource> openOnSource;
     private final Set<Resource> openHere;
 
@@ -34,7 +35,18 @@ final class AccessDiff {
     private record Change(
             Resource resource, AclOperation operation, boolean wider, boolean everywhere) {}
 
-    AccessDiff(AccessModel source, AccessModel local, Collection<Resource> resources) {
+    /** Selects the changes that count. */
+    interface Relevance {
+        /** {@code wider}: only this cluster allows it. */
+        boolean test(Principal who, Resource resource, boolean wider);
+    }
+
+    AccessDiff(
+            AccessModel source,
+            AccessModel local,
+            Collection<Resource> resources,
+            Relevance relevance) {
+        this.relevance = relevance;
         this.source = source;
         this.local = local;
         this.resources = resources;
@@ -42,22 +54,34 @@ final class AccessDiff {
         this.openHere = resources.stream().filter(local::isOpen).collect(Collectors.toSet());
     }
 
-    /** A sentence for each. What changes for every user is only said of {@code User:*}. */
+    /** A sentence for each that is a super user on only one cluster. */
+    Map<Principal, String> superUsers() {
+        Map<Principal, String> found = new TreeMap<>();
+        for (Principal who : principals()) {
+            if (source.isSuperUser(who) != local.isSuperUser(who)) {
+                found.put(who, who + " is a super user " + where(local.isSuperUser(who)));
+            }
+        }
+        return found;
+    }
+
+    /** The same for the others. What changes for every user is only said of {@code User:*}. */
     Map<Principal, String> byPrincipal() {
         Map<Principal, String> found = new TreeMap<>();
         Set<Change> forAll = changes(Principal.ANYBODY);
         describe("Every user", forAll).ifPresent(text -> found.put(Principal.ANYBODY, text));
-        for (Principal who :
-                Stream.concat(source.principals(), local.principals()).distinct().toList()) {
-            if (source.isSuperUser(who) != local.isSuperUser(who)) {
-                found.put(who, who + " is a super user " + where(local.isSuperUser(who)));
-            } else if (!local.isSuperUser(who)) {
+        for (Principal who : principals()) {
+            if (!source.isSuperUser(who) && !local.isSuperUser(who)) {
                 Set<Change> own = changes(who);
                 own.removeAll(forAll);
                 describe(who.toString(), own).ifPresent(text -> found.put(who, text));
             }
         }
         return found;
+    }
+
+    private List<Principal> principals() {
+        return Stream.concat(source.principals(), local.principals()).distinct().toList();
     }
 
     private Set<Change> changes(Principal who) {
@@ -79,6 +103,7 @@ final class AccessDiff {
                         changes(resource, matching(there, resource), matching(here, resource)));
             }
         }
+        changes.removeIf(change -> !relevance.test(who, change.resource(), change.wider()));
         return changes;
     }
 

@@ -28,6 +28,7 @@ final class AccessModel {
 
     private final Collection<AclBinding> acls;
     private final boolean allowsIfNoAcl;
+    private final boolean groupsApply;
     private final Set<Principal> superUsers;
     private final Map<Principal, List<Rule>> rules = new HashMap<>();
     private final Map<Principal, List<Principal>> groups = new HashMap<>();
@@ -70,10 +71,11 @@ final class AccessModel {
             AccessSettings settings) {
         this.acls = acls;
         this.allowsIfNoAcl = settings.allowsIfNoAcl().orElseThrow();
+        this.groupsApply = settings.groupsApply().orElseThrow();
         this.superUsers = settings.superUsers().orElseThrow();
         for (AclBinding acl : acls) {
             Principal who = acl.principal();
-            if (who.isUser() || (who.isGroup() && settings.groupsApply().orElseThrow())) {
+            if (who.isUser() || (who.isGroup() && groupsApply)) {
                 HostSpan.of(acl, settings.rangesApply().orElseThrow())
                         .ifPresent(
                                 hosts ->
@@ -90,6 +92,10 @@ final class AccessModel {
     /** Those that may be treated differently from {@link Principal#ANYBODY}. */
     Stream<Principal> principals() {
         return Stream.of(rules.keySet(), groups.keySet(), superUsers).flatMap(Set::stream);
+    }
+
+    boolean groupsApply() {
+        return groupsApply;
     }
 
     boolean isSuperUser(Principal who) {

@@ -5,7 +5,9 @@ import io.kq.mirror.schemas.RegistryReading;
 import io.kq.mirror.source.SourceAdmin;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.sync.CopiedEntries;
 import io.kq.mirror.sync.GroupSnapshot;
+import io.kq.mirror.sync.MirrorScope;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.TopicSync;
 import io.kq.protocol.RejectedException;
@@ -17,6 +19,7 @@ public record Effects(Round round) {
 
     /** Access, logins, durability and retention. In a preview, as they would be after a sync. */
     public void compareRules() {
+        round.report().accept(round.intent().accepted());
         for (Part part : round.link().selection().skipped()) {
             round.report()
                     .unchecked("The part '" + part.optionName() + "', which the mirror skips.");
@@ -27,9 +30,16 @@ public record Effects(Round round) {
             attempt("Access", new AccessComparison(round, topics)::run);
         }
         if (!round.skips(Part.USERS)) {
-            attempt("Logins", new LoginComparison(round)::run);
+            attempt("Logins", this::compareLogins);
         }
+        attempt("Access to this cluster's own topics", () -> CopiedEntries.reportOwnTopics(round));
         attempt("Durability and retention", new TopicComparison(round, topics)::run);
+    }
+
+    private void compareLogins() {
+        MirrorScope scope = MirrorScope.of(round, List.of());
+        new LoginComparison(round, who -> scope.isWholeCluster() || scope.usesCopies(who)).run();
+        new LoginComparison(round, scope::usesCopies).reportMissing();
     }
 
     /** Whether a topic keeps its records as long as these configs. If not, it is a difference. */

@@ -6,37 +6,51 @@ import io.kq.mirror.sync.Round;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.scram.ScramCredential;
+import io.kq.protocol.scram.ScramMechanism;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Compares the users with passwords. Each cluster's super users keep their own. */
-record LoginComparison(Round round) {
+/**
+ * Compares the users with passwords. Each cluster's super users keep their own.
+ *
+ * @param relevant the users to compare
+ */
+record LoginComparison(Round round, Predicate<Principal> relevant) {
+
+    /** Reports who can log in here, but perhaps not with that password on the source. */
     void run() {
-        Map<String, Set<ScramCredential>> here = new TreeMap<>();
-        round.target()
-                .image()
-                .users()
-                .byName()
-                .forEach((user, credentials) -> here.put(user, Set.copyOf(credentials.values())));
-        round.local()
-                .accessSettings()
-                .superUsers()
-                .orElseThrow()
-                .forEach(who -> here.remove(who.name()));
+        Map<String, Map<ScramMechanism, ScramCredential>> here =
+                new TreeMap<>(round.image().users().byName());
+        here.keySet().removeIf(user -> !isCompared(user));
         if (!here.isEmpty()) {
             round.reads()
                     .exported()
                     .ifPresentOrElse(
-                            rules -> compareCredentials(here, rules),
-                            () -> compareNames(here.keySet()));
+                            rules -> compareCredentials(here, rules), () -> compareNames(here));
         }
     }
 
+    /** Reports the users that the mirror should have copied. */
+    void reportMissing() {
+        round.reads().exported().stream()
+                .flatMap(rules -> rules.credentials().stream())
+                .map(ClusterBackup.UserCredential::user)
+                .filter(user -> isCompared(user) && round.image().users().of(user).isEmpty())
+                .forEach(user -> report(user, " has a password on the source, but none here."));
+    }
+
+    private boolean isCompared(String user) {
+        Principal who = new Principal(user);
+        return relevant.test(who)
+                && !round.local().accessSettings().superUsers().orElseThrow().contains(who);
+    }
+
     private void compareCredentials(
-            Map<String, Set<ScramCredential>> here, ClusterBackup.Rules rules) {
+            Map<String, Map<ScramMechanism, ScramCredential>> here, ClusterBackup.Rules rules) {
         Map<String, Set<ScramCredential>> there = new HashMap<>();
         rules.credentials()
                 .forEach(
@@ -47,7 +61,7 @@ record LoginComparison(Round round) {
                 (user, credentials) -> {
                     if (!there.containsKey(user)) {
                         reportOnlyHere(user);
-                    } else if (!credentials.equals(there.get(user))) {
+                    } else if (!Set.copyOf(credentials.values()).equals(there.get(user))) {
                         report(
                                 user,
                                 " may have another password here than on the source. Delete the"
@@ -56,17 +70,39 @@ record LoginComparison(Round round) {
                 });
     }
 
-    private void compareNames(Set<String> here) {
-        round.report().unchecked("Passwords, which Kafka's protocol does not return.");
+    private void compareNames(Map<String, Map<ScramMechanism, ScramCredential>> here) {
+        String passwords = "Passwords, which Kafka's protocol does not return.";
+        Map<String, Set<ScramMechanism>> there;
         try {
-            Set<String> there = round.source().admin().users().keySet();
-            // A source without any has another kind of login, which these users replace.
-            if (!there.isEmpty()) {
-                here.stream().filter(user -> !there.contains(user)).forEach(this::reportOnlyHere);
-            }
+            there = round.source().admin().users();
         } catch (SourceException e) {
+            round.report().uncheckedPasswords(passwords);
             round.report().unchecked("Users. " + e.getMessage());
+            return;
         }
+        if (there.isEmpty() && round.source().file().find("sasl.mechanism").isEmpty()) {
+            round.report().unchecked(passwords);
+        } else {
+            round.report().uncheckedPasswords(passwords);
+        }
+        // A source without any has another kind of login, which these users replace.
+        if (!there.isEmpty()) {
+            here.forEach(
+                    (user, credentials) -> compareMechanisms(user, credentials.keySet(), there));
+        }
+    }
+
+    private void compareMechanisms(
+            String user, Set<ScramMechanism> here, Map<String, Set<ScramMechanism>> source) {
+        Set<ScramMechanism> there = source.get(user);
+        if (there == null) {
+            reportOnlyHere(user);
+            return;
+        }
+        here.stream()
+                .filter(mechanism -> !there.contains(mechanism))
+                .map(mechanism -> " has a " + mechanism.saslName() + " password only here.")
+                .forEach(what -> report(user, what));
     }
 
     private void reportOnlyHere(String user) {

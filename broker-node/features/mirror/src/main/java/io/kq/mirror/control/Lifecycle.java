@@ -9,7 +9,9 @@ import io.kq.mirror.compare.Effects;
 import io.kq.mirror.schemas.LateSchemas;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.sync.CopiedEntries;
 import io.kq.mirror.sync.GroupSync;
+import io.kq.mirror.sync.Intent;
 import io.kq.mirror.sync.Names;
 import io.kq.mirror.sync.Report;
 import io.kq.mirror.sync.Round;
@@ -41,6 +43,7 @@ record Lifecycle(Job job) {
         Names.check(command.selection());
         FeatureLevel.require(
                 FeatureLevel.METADATA_0_4, target.image().cluster().metadataVersion(), "Mirroring");
+        Intent intent = Admission.intentOf(command, target);
         job.task().report("Reading the source");
         SourceCluster cluster = job.source().cluster();
         if (cluster.id().equals(target.image().cluster().id())) {
@@ -51,15 +54,17 @@ record Lifecycle(Job job) {
 
         Round round =
                 Round.of(
-                        target,
-                        job.source(),
-                        link,
-                        cluster,
-                        preview ? Round.Mode.PREVIEW : Round.Mode.APPLY,
-                        List.of());
+                                target,
+                                job.source(),
+                                link,
+                                cluster,
+                                preview ? Round.Mode.PREVIEW : Round.Mode.APPLY,
+                                List.of())
+                        .intending(intent);
         if (command.reverse() && !command.replace()) {
             requireFormerSource(round);
         }
+        Admission.requireNoExposure(round);
         job.status().schemas().holdingFirstRead(() -> start(round, command.reverse()));
         if (command.reverse() && !preview && !round.report().differences().isEmpty()) {
             round.report()
@@ -92,6 +97,7 @@ record Lifecycle(Job job) {
     private void start(Round round, boolean reverse) {
         if (round.mode() == Round.Mode.APPLY) {
             job.put(round.link());
+            Admission.store(round);
         }
         job.status().sync().allRules(round, reverse);
         job.status().schemas().all(round, reverse);
@@ -281,8 +287,22 @@ record Lifecycle(Job job) {
         if (!link.isFinished()) {
             job.put(link.next(MirrorLink.State.PAUSED));
         }
+        // After the whole mirror's cutover, what it has copied is this cluster's own.
+        Optional<CopiedEntries> copied =
+                command.deleteTopics() && !link.isFinished()
+                        ? Optional.of(CopiedEntries.beforeDeletion(target))
+                        : Optional.empty();
+        releaseTopics(command.deleteTopics());
+        copied.ifPresent(entries -> entries.delete(report));
+        job.status().schemas().release(target);
+        job.put(target.link().next(MirrorLink.State.DELETED));
+        return report.finished(job.subject() + " is deleted.", List.of());
+    }
+
+    private void releaseTopics(boolean deleteCopies) {
+        Target target = job.target();
         for (TopicImage topic : target.topics()) {
-            if (topic.isReadOnly() && command.deleteTopics()) {
+            if (topic.isReadOnly() && deleteCopies) {
                 target.local().deleteTopic(topic);
             } else {
                 target.submit(
@@ -290,9 +310,6 @@ record Lifecycle(Job job) {
                                 List.of(topic.mirror().orElseThrow().withoutMirror())));
             }
         }
-        job.status().schemas().release(target);
-        job.put(target.link().next(MirrorLink.State.DELETED));
-        return report.finished(job.subject() + " is deleted.", List.of());
     }
 
     /**

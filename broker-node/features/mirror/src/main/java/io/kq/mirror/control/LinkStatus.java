@@ -28,6 +28,7 @@ final class LinkStatus {
 
     private final LinkSync sync = new LinkSync();
     private final SchemaSync schemas = new SchemaSync();
+    private final DeviationWatch deviations = new DeviationWatch();
     private volatile List<String> problems = List.of();
     private volatile Map<TopicPartition, Long> sourceEnds = Map.of();
     private volatile List<Finding> findings = List.of();
@@ -36,6 +37,10 @@ final class LinkStatus {
 
     SchemaSync schemas() {
         return schemas;
+    }
+
+    DeviationWatch deviations() {
+        return deviations;
     }
 
     LinkSync sync() {
@@ -83,7 +88,7 @@ final class LinkStatus {
     }
 
     List<Finding> findings() {
-        return findings;
+        return Stream.concat(findings.stream(), deviations.findings().stream()).toList();
     }
 
     /** Never blocks. */

@@ -116,8 +116,8 @@ public final class MirrorControl {
                         .map(
                                 link ->
                                         status(link.name())
-                                                .describe(
-                                                        link, host.image(), host.clock(), leaders))
+                                                .describe(link, host.image(), host.clock(), leaders)
+                                                .thenApply(status(link.name()).deviations()::addTo))
                         .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> all.stream().map(CompletableFuture::join).toList());

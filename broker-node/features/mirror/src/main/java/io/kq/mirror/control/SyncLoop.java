@@ -6,14 +6,11 @@ import io.kq.broker.health.Finding;
 import io.kq.broker.health.MirrorFindings;
 import io.kq.metadata.image.MirrorsImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.mirror.compare.Effects;
-import io.kq.mirror.compare.IgnoredDenials;
 import io.kq.mirror.schemas.LateSchemas;
 import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.ConfigWatermarks;
 import io.kq.mirror.sync.GroupSnapshot;
-import io.kq.mirror.sync.Report;
 import io.kq.mirror.sync.Round;
 import io.kq.mirror.sync.Target;
 import io.kq.mirror.sync.TopicSync;
@@ -132,6 +129,7 @@ final class SyncLoop implements Worker.Loop {
 
     private List<String> sync(Set<String> grown) {
         if (link.isFinished()) {
+            status.deviations().end();
             status.schemas().release(target);
         }
         if (!isCurrent()) {
@@ -161,15 +159,14 @@ final class SyncLoop implements Worker.Loop {
                 status.sync().topicsAndAcls(round, grown);
             }
             status.schemas().reportProblems(round);
-            round.part(Part.ACLS, new IgnoredDenials(round)::report);
+            if (full) {
+                status.deviations().compare(round);
+            }
         }
         new TopicSync(round).reportLateAdditions();
         status.watchLateWrites(round);
         syncGroups(round);
         holds.review(round);
-        if (full && target.isUpgraded()) {
-            storeDeviations(round);
-        }
         MirrorsImage mirrors = target.image().mirrors();
         target.noted(MirrorNote.Kind.GAP)
                 .forEach(
@@ -196,21 +193,6 @@ final class SyncLoop implements Worker.Loop {
             round.report().differs(e.getMessage());
         }
         return round.report().differences();
-    }
-
-    /** For the report of a failover, which cannot ask the source. */
-    private void storeDeviations(Round round) {
-        Report effects = new Report();
-        new Effects(round.reportingTo(effects)).compareRules();
-        Set<String> found = effects.allDeviations().orElse(null);
-        if (found != null) {
-            Set<String> stored = target.noted(MirrorNote.Kind.DEVIATION);
-            target.note(
-                    MirrorNote.Kind.DEVIATION,
-                    found.stream().filter(one -> !stored.contains(one)).toList());
-            stored.removeAll(found);
-            target.forget(MirrorNote.Kind.DEVIATION, stored);
-        }
     }
 
     /** It may be gone for good, which is no problem. */

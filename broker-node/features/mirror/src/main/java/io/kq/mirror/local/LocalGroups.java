@@ -10,6 +10,9 @@ import java.util.Map;
 public interface LocalGroups {
     List<String> ids();
 
+    /** The same coordinators know these. */
+    List<String> transactionalIds();
+
     List<PartitionOffset> offsets(String group);
 
     /** Sets offsets of a group without members, if it still has the expected ones. */

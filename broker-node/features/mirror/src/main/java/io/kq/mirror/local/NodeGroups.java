@@ -6,6 +6,7 @@ import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
 import io.kq.broker.request.group.ShareGroupOffsets;
+import io.kq.broker.request.transaction.TransactionAdmin;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -20,7 +21,7 @@ import java.util.function.Function;
 
 /** Reaches the group coordinators through this node's request layer. */
 record NodeGroups(NodeCluster node, GroupRequests groups) implements LocalGroups {
-    private static final int GROUPS_PER_PAGE = 1_000;
+    private static final int IDS_PER_PAGE = 1_000;
 
     @Override
     public List<String> ids() {
@@ -29,11 +30,30 @@ record NodeGroups(NodeCluster node, GroupRequests groups) implements LocalGroups
         do {
             String after = ids.isEmpty() ? "" : ids.get(ids.size() - 1);
             GroupLists.Query query =
-                    new GroupLists.Query(
-                            after, GROUPS_PER_PAGE, Set.of(ConsumerGroup.State.values()));
+                    new GroupLists.Query(after, IDS_PER_PAGE, Set.of(ConsumerGroup.State.values()));
             page = node.call(context -> groups.lists().page(context, Set.of(), query));
             page.groups().forEach(group -> ids.add(group.id()));
         } while (page.more());
+        return ids;
+    }
+
+    @Override
+    public List<String> transactionalIds() {
+        TransactionAdmin admin = node.host().requests().transactions().admin();
+        List<String> ids = new ArrayList<>();
+        List<TransactionAdmin.Listed> page;
+        do {
+            String after = ids.isEmpty() ? "" : ids.get(ids.size() - 1);
+            page =
+                    node.call(
+                            context ->
+                                    admin.list(
+                                            context,
+                                            TransactionAdmin.Filter.ALL,
+                                            after,
+                                            IDS_PER_PAGE));
+            page.forEach(one -> ids.add(one.id()));
+        } while (page.size() == IDS_PER_PAGE);
         return ids;
     }
 

@@ -2,41 +2,35 @@ package io.kq.mirror.sync;
 
 import static io.kq.mirror.sync.OwnedEntries.present;
 
-import io.kq.metadata.decision.AlterMemberships;
-import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
-import io.kq.metadata.decision.MetadataOperation.CreateAcls;
-import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
-import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceAcls;
-import io.kq.mirror.source.SourceCluster;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.sync.AccessEntries.QuotaKey;
 import io.kq.protocol.acl.AclBinding;
-import io.kq.protocol.acl.AclFilter;
 import io.kq.protocol.acl.AclPermission;
-import io.kq.protocol.acl.NameFilter;
-import io.kq.protocol.acl.PatternType;
+import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
-import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorNotes;
-import io.kq.protocol.quota.Quota;
-import io.kq.protocol.quota.QuotaEntity;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Follows the source's ACLs, user groups and quotas. */
+/** Follows the source's ACLs, user groups and quotas, within the {@link MirrorScope}. */
 record AccessSync(Round round, Takeover takeover) {
 
-    private record QuotaKey(QuotaEntity entity, String name) {}
+    private static final Predicate<AclBinding> ON_SUBJECT =
+            acl -> acl.type() == ResourceType.SUBJECT;
+    private static final Predicate<AclBinding> DENIAL =
+            acl -> acl.permission() == AclPermission.DENY;
 
     /**
      * Denials and memberships come before any ACL that allows, and denials go last.
@@ -46,9 +40,9 @@ record AccessSync(Round round, Takeover takeover) {
      */
     boolean acls(boolean withSubjects) {
         // A fence may be added or removed while the ACLs are read.
-        Set<String> fenced = round.target().noted(MirrorNote.Kind.FENCE);
+        Set<AclBinding> fences = round.fences();
         SourceAcls acls = round.reads().acls().orElse(null);
-        fenced.addAll(round.target().noted(MirrorNote.Kind.FENCE));
+        fences.addAll(round.fences());
         if (round.local().enforcesAcls() && (acls == null || acls.bindings().isEmpty())) {
             round.report()
                     .warn(
@@ -59,136 +53,148 @@ record AccessSync(Round round, Takeover takeover) {
             return true;
         }
         acls.unsupported().forEach(acl -> round.report().differs("kq cannot store the ACL " + acl));
-        Set<AclBinding> source = new HashSet<>(acls.bindings());
-        fenced.forEach(topic -> source.remove(SourceAcls.fence(topic)));
+        Set<AclBinding> source = new TreeSet<>(acls.bindings());
+        source.removeAll(fences);
         boolean hasGroups = source.stream().anyMatch(acl -> acl.principal().isGroup());
         boolean denied =
                 follow(
-                        entries(source, acl -> acl.type() != ResourceType.SUBJECT),
-                        () -> (!hasGroups || memberships()) && !acls.lacksDenial());
+                        source,
+                        ON_SUBJECT.negate(),
+                        () -> (!hasGroups || memberships(source)) && !acls.lacksDenial());
         if (withSubjects) {
-            round.attempt(
-                    "The ACLs on subjects",
-                    () ->
-                            round.reads()
-                                    .exported()
-                                    .ifPresent(
-                                            rules ->
-                                                    follow(
-                                                            entries(
-                                                                    rules.acls(),
-                                                                    acl ->
-                                                                            acl.type()
-                                                                                    == ResourceType
-                                                                                            .SUBJECT),
-                                                            this::memberships)));
+            round.attempt("The ACLs on subjects", this::subjectAcls);
         }
         return denied;
+    }
+
+    private void subjectAcls() {
+        round.reads()
+                .exported()
+                .ifPresent(
+                        rules -> follow(rules.acls(), ON_SUBJECT, () -> memberships(rules.acls())));
     }
 
     private boolean follow(
-            OwnedEntries<AclBinding, Boolean> entries, BooleanSupplier beforeAllowing) {
-        Predicate<AclBinding> denial = acl -> acl.permission() == AclPermission.DENY;
-        entries.adopt(takenOver());
-        boolean denied = entries.copy(denial) && beforeAllowing.getAsBoolean();
+            Collection<AclBinding> source,
+            Predicate<AclBinding> types,
+            BooleanSupplier beforeAllowing) {
+        MirrorScope scope = MirrorScope.of(round, source);
+        Set<AclBinding> local = round.image().acls().bindings();
+        Set<AclBinding> withdrawn =
+                local.stream()
+                        .filter(types)
+                        .filter(scope::mustWithdraw)
+                        .collect(Collectors.toSet());
+        Set<AclBinding> narrowed =
+                narrowed(
+                        source.stream()
+                                .filter(types)
+                                .filter(acl -> !local.contains(acl) || withdrawn.contains(acl))
+                                .toList(),
+                        scope);
+        // An existing pattern that applies to the copies follows the source, as after an import.
+        Predicate<AclBinding> included =
+                acl ->
+                        narrowed.contains(acl)
+                                || scope.includes(acl)
+                                || (local.contains(acl) && scope.appliesToCopies(acl));
+        OwnedEntries<AclBinding, Boolean> entries =
+                new OwnedEntries<>(
+                        round,
+                        new AccessEntries(round.target(), scope)
+                                .acls()
+                                .including(included)
+                                .withConflicts(
+                                        acl ->
+                                                withdrawn.contains(acl)
+                                                        ? Optional.empty()
+                                                        : scope.conflict(acl)),
+                        present(
+                                Stream.concat(source.stream().filter(types), narrowed.stream())
+                                        .filter(acl -> !withdrawn.contains(acl))),
+                        present(local.stream().filter(types)));
+
+        entries.adopt(acl -> isTakenOver(acl, scope));
+        boolean denied = entries.copy(DENIAL) && beforeAllowing.getAsBoolean();
         if (denied) {
-            entries.copy(denial.negate());
+            entries.copy(DENIAL.negate());
         }
-        if (entries.prune(denial.negate()) && denied) {
-            entries.prune(denial.and(onlyForMovedTopics().negate()));
+        // A grant that had to stay must keep the denials that restrict it.
+        if (entries.prune(DENIAL.negate()) && denied) {
+            List<AclBinding> staying = entries.waiting().stream().filter(local::contains).toList();
+            entries.prune(DENIAL.and(denial -> !restrictsAny(denial, staying)));
         }
         return denied;
     }
 
-    private OwnedEntries<AclBinding, Boolean> entries(
-            Collection<AclBinding> source, Predicate<AclBinding> types) {
-        Set<AclBinding> local = round.target().image().acls().bindings();
-        Predicate<AclBinding> onlyForKeptTopics = onlyForKeptTopics();
-        Predicate<AclBinding> selected =
-                selection()
-                        .and(acl -> !fencesPromotedTopic(acl))
-                        .and(acl -> !local.contains(acl) || !onlyForKeptTopics.test(acl));
-        // Narrower filters do not revoke what the source still allows.
-        Predicate<AclBinding> wanted =
-                acl ->
-                        (local.contains(acl) && round.target().has(MirrorNotes.acl(acl)))
-                                || selected.test(acl);
-        return new OwnedEntries<>(
-                round,
-                present(source.stream().filter(types.and(wanted))),
-                present(local.stream().filter(types)),
-                MirrorNotes::acl,
-                AccessSync::name,
-                this::write);
+    private static boolean restrictsAny(AclBinding denial, List<AclBinding> grants) {
+        return grants.stream()
+                .filter(grant -> AclPatterns.overlap(denial, grant))
+                .map(AclBinding::principal)
+                .anyMatch(who -> mayBeSameClient(who, denial.principal()));
     }
 
-    /** An earlier mirror's fence would stop the producers that have moved here. */
-    private boolean fencesPromotedTopic(AclBinding acl) {
-        return round.target()
-                        .image()
-                        .topic(acl.name())
-                        .flatMap(TopicImage::mirror)
-                        .filter(topic -> !topic.isReadOnly())
-                        .isPresent()
-                && acl.equals(SourceAcls.fence(acl.name()));
+    private static boolean mayBeSameClient(Principal one, Principal other) {
+        return one.equals(other)
+                || Stream.of(one, other)
+                        .anyMatch(who -> who.isGroup() || who.equals(Principal.ANYBODY));
     }
 
-    /** Never an ACL that decides on a topic which stays this cluster's own. */
-    private Predicate<AclBinding> takenOver() {
-        if (takeover == Takeover.NONE) {
-            return acl -> false;
+    /** Replaces each pattern that reaches too far by a literal ACL for each copy that it covers. */
+    private Set<AclBinding> narrowed(List<AclBinding> missing, MirrorScope scope) {
+        Set<AclBinding> literals = new HashSet<>();
+        List<AclBinding> replaced = new ArrayList<>();
+        for (AclBinding acl : missing) {
+            if (AclPatterns.isForOneName(acl)
+                    || (scope.includes(acl) && scope.conflict(acl).isEmpty())) {
+                continue;
+            }
+            List<AclBinding> parts =
+                    Stream.concat(scope.copiesMatchedBy(acl), groupsNarrowedEarlier(acl))
+                            .filter(name -> !name.equals(AclBinding.ANY_NAME))
+                            .map(name -> AclPatterns.narrowedTo(acl, name))
+                            .toList();
+            if (!parts.isEmpty()) {
+                replaced.add(acl);
+                literals.addAll(parts);
+            }
         }
-        Set<String> copied = copiedTopics();
-        List<String> kept = localTopicsExcept(copied);
-        return acl ->
-                acl.type() == ResourceType.TOPIC
-                        ? !appliesToAny(acl, kept)
-                                && (takeover == Takeover.ALL || appliesToAny(acl, copied))
-                        : takeover == Takeover.ALL;
+        if (!replaced.isEmpty()) {
+            round.report()
+                    .warn(
+                            replaced.size()
+                                    + " pattern(s) of the source reach beyond this mirror, such as"
+                                    + " the "
+                                    + AccessEntries.describe(replaced.get(0))
+                                    + ". Here they become literal ACLs on its topics and groups.");
+        }
+        return literals;
     }
 
-    /** Such an ACL must outlast the source's equal one, as after an earlier migration's cleanup. */
-    private Predicate<AclBinding> onlyForKeptTopics() {
-        Set<String> copied = copiedTopics();
-        List<String> kept = localTopicsExcept(copied);
-        return acl -> appliesToAny(acl, kept) && !appliesToAny(acl, copied);
+    /** A group keeps its ACLs while its positions are unavailable, or deleted by a resync. */
+    private Stream<String> groupsNarrowedEarlier(AclBinding pattern) {
+        if (pattern.type() != ResourceType.GROUP) {
+            return Stream.empty();
+        }
+        return round.image().acls().bindings().stream()
+                .filter(acl -> AclPatterns.matches(pattern, acl.name()))
+                .filter(acl -> acl.equals(AclPatterns.narrowedTo(pattern, acl.name())))
+                .filter(acl -> round.target().has(MirrorNotes.acl(acl)))
+                .map(AclBinding::name);
     }
 
-    /** A cleanup on the source must not lift the denials of topics that have had their cutover. */
-    private Predicate<AclBinding> onlyForMovedTopics() {
-        Set<String> moved = round.target().noted(MirrorNote.Kind.CUTOVER);
-        List<String> copies =
-                round.target().readOnlyTopics(List.of()).stream().map(TopicImage::name).toList();
-        return acl ->
-                appliesToAny(acl, moved) && !appliesToAny(acl, copies) && !fencesPromotedTopic(acl);
-    }
-
-    private Set<String> copiedTopics() {
-        return new TopicSync(round)
-                .selected().stream().map(SourceCluster.Topic::name).collect(Collectors.toSet());
-    }
-
-    private List<String> localTopicsExcept(Set<String> copied) {
-        return round.target().image().topics().values().stream()
-                .filter(topic -> !topic.internal() && !copied.contains(topic.name()))
-                .map(TopicImage::name)
-                .toList();
-    }
-
-    private static boolean appliesToAny(AclBinding acl, Collection<String> topics) {
-        return topics.stream()
-                .anyMatch(
-                        topic ->
-                                AclFilter.of(ResourceType.TOPIC, topic, NameFilter.MATCH)
-                                        .test(acl));
+    private boolean isTakenOver(AclBinding acl, MirrorScope scope) {
+        return takeover != Takeover.NONE
+                && ((takeover == Takeover.ALL && scope.isWholeCluster())
+                        || scope.appliesToCopies(acl));
     }
 
     /** Returns false if a member may escape its group's denials. */
-    private boolean memberships() {
+    private boolean memberships(Collection<AclBinding> acls) {
         try {
             return round.reads()
                     .exported()
-                    .map(rules -> memberships(rules.memberships()))
+                    .map(rules -> memberships(rules.memberships(), acls))
                     .orElse(true);
         } catch (SourceException e) {
             round.report().differs("The user groups cannot be copied: " + e.getMessage());
@@ -196,105 +202,58 @@ record AccessSync(Round round, Takeover takeover) {
         }
     }
 
-    private boolean memberships(List<UserMembership> source) {
-        return new OwnedEntries<UserMembership, Boolean>(
+    private boolean memberships(List<UserMembership> source, Collection<AclBinding> acls) {
+        MirrorScope scope = MirrorScope.of(round, acls);
+        Set<UserMembership> local = round.image().acls().groups().memberships();
+        OwnedEntries<UserMembership, Boolean> entries =
+                new OwnedEntries<>(
                         round,
+                        new AccessEntries(round.target(), scope).memberships(),
                         present(source.stream()),
-                        present(round.target().image().acls().groups().memberships().stream()),
-                        MirrorNotes::membership,
-                        one ->
-                                "The membership of user '"
-                                        + one.user()
-                                        + "' in group '"
-                                        + one.group()
-                                        + "'",
-                        this::writeMembership)
-                .sync(one -> takeover == Takeover.ALL);
-    }
-
-    private void writeMembership(UserMembership one, Optional<Boolean> present) {
-        round.target()
-                .submit(
-                        present.isPresent()
-                                ? new AlterMemberships(List.of(one), List.of(), false)
-                                : new AlterMemberships(List.of(), List.of(one), false));
+                        present(local.stream()));
+        boolean synced = entries.sync(one -> takeover == Takeover.ALL);
+        Set<Principal> incomplete =
+                entries.waiting().stream()
+                        .filter(one -> !local.contains(one))
+                        .map(one -> Principal.group(one.group()))
+                        .collect(Collectors.toSet());
+        Optional<AclBinding> escaped =
+                acls.stream()
+                        .filter(DENIAL.and(acl -> incomplete.contains(acl.principal())))
+                        .filter(scope::appliesToCopies)
+                        .findFirst();
+        escaped.ifPresent(
+                acl ->
+                        round.report()
+                                .differs(
+                                        "The source has denials for "
+                                                + acl.principal()
+                                                + ", which lacks members here and also decides on"
+                                                + " this cluster's own topics. Add them with 'kq"
+                                                + " users groups'."));
+        return synced && escaped.isEmpty();
     }
 
     /** Lets the sync delete the fence that the other cluster's promotion has left on a topic. */
     static void adoptFence(Target target, String topic) {
-        if (target.image().acls().bindings().contains(SourceAcls.fence(topic))) {
-            target.note(List.of(MirrorNotes.acl(SourceAcls.fence(topic))));
+        AclBinding fence = SourceAcls.fence(topic);
+        if (target.image().acls().bindings().contains(fence)) {
+            target.put(
+                    List.of(
+                            MirrorNotes.acl(fence)
+                                    .note(target.mirror(), MirrorNotes.Origin.UNKNOWN)));
         }
-    }
-
-    private static String name(AclBinding acl) {
-        return String.format(
-                Locale.ROOT,
-                "The ACL %s %s %s on %s %s '%s' from %s",
-                acl.permission(),
-                acl.principal(),
-                acl.operation(),
-                acl.pattern(),
-                acl.type(),
-                acl.name(),
-                acl.host());
-    }
-
-    /** Leaves out what is allowed on single topics and groups that the mirror does not copy. */
-    private Predicate<AclBinding> selection() {
-        Names topics = Names.topics(round.link().selection());
-        Names groups = Names.groups(round.link().selection());
-        Set<String> copied =
-                round.target().topics().stream().map(TopicImage::name).collect(Collectors.toSet());
-        return acl ->
-                acl.permission() == AclPermission.DENY
-                        || acl.pattern() != PatternType.LITERAL
-                        || acl.name().equals("*")
-                        || switch (acl.type()) {
-                            case TOPIC -> topics.test(acl.name()) || copied.contains(acl.name());
-                            case GROUP -> groups.test(acl.name());
-                            default -> true;
-                        };
-    }
-
-    private void write(AclBinding acl, Optional<Boolean> present) {
-        if (present.isPresent()) {
-            round.target().submit(new CreateAcls(List.of(acl), false));
-            return;
-        }
-        NameFilter names =
-                acl.pattern() == PatternType.LITERAL ? NameFilter.LITERAL : NameFilter.PREFIXED;
-        AclFilter exact =
-                AclFilter.of(acl.type(), acl.name(), names)
-                        .with(acl.principal())
-                        .with(acl.operation())
-                        .with(acl.permission())
-                        .withHost(acl.host());
-        round.target().submit(new DeleteAcls(List.of(exact), false));
     }
 
     void quotas() {
         Map<QuotaKey, Double> source =
-                byKey(round.source().admin().quotas(round.report()::warn).stream());
-        new OwnedEntries<QuotaKey, Double>(
+                AccessEntries.byKey(round.source().admin().quotas(round.report()::warn).stream());
+        new OwnedEntries<>(
                         round,
+                        new AccessEntries(round.target(), MirrorScope.of(round, List.of()))
+                                .quotas(),
                         source,
-                        byKey(round.target().image().quotas().quotas()),
-                        key -> MirrorNotes.quota(key.entity(), key.name()),
-                        key -> "The quota " + key.name() + " of " + key.entity(),
-                        (key, value) ->
-                                round.target()
-                                        .submit(
-                                                new AlterQuotas(
-                                                        key.entity(),
-                                                        Map.of(key.name(), value),
-                                                        false)))
+                        AccessEntries.byKey(round.image().quotas().quotas()))
                 .sync(key -> takeover.covers(source.containsKey(key)));
-    }
-
-    private static Map<QuotaKey, Double> byKey(Stream<Quota> quotas) {
-        return quotas.collect(
-                Collectors.toMap(
-                        quota -> new QuotaKey(quota.entity(), quota.name()), Quota::value));
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The kinds of differences that an operator can accept, as {@code KIND} or {@code KIND:SUBJECT}.
  */
 public enum Deviation {
-    /** By principal, or by the setting that causes it. */
+    /** By principal, by the setting that causes it, or as {@code Topic:NAME} for an own topic. */
     ACCESS,
     /** By topic. */
     DURABILITY,
@@ -18,6 +18,11 @@ public enum Deviation {
     JOBS,
     /** By topic. */
     RETENTION,
+    /**
+     * By this cluster's own topic, whose access the mirror may then change. See {@link
+     * MirrorScope}.
+     */
+    SCOPE,
     /** By subject. */
     SCHEMAS,
     /** The source's brokers are not known to be current. It has no subject. */
@@ -25,8 +30,17 @@ public enum Deviation {
     /** By the topic whose stopped or missing copy the group offsets would pass. */
     STOPPED;
 
-    String label() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    String label(String subject) {
+        return subject.isEmpty() ? label() : label() + ":" + subject;
+    }
+
+    /** Whether an accepted name is of this kind. */
+    public boolean isKindOf(String name) {
+        return name.equals(label()) || name.startsWith(label() + ":");
     }
 
     /**

@@ -54,13 +54,15 @@ record GroupConfigSync(Round round, Takeover takeover) {
                         warnOfAuthor(group, image.of(group));
                     }
                 });
-        new OwnedEntries<>(
-                        round,
-                        source,
-                        local,
+        MirrorScope scope = MirrorScope.of(round, List.of());
+        EntryType<ConfigKey, String> type =
+                new EntryType<>(
                         key -> MirrorNotes.groupConfig(key.group(), key.name()),
                         key -> "The config " + key.name() + " of group '" + key.group() + "'",
-                        this::write)
+                        key -> true,
+                        key -> scope.conflictOfConsumerGroup(key.group()),
+                        this::write);
+        new OwnedEntries<>(round, type, source, local)
                 .sync(key -> takeover.covers(source.containsKey(key)));
     }
 

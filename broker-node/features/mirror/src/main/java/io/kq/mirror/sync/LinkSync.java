@@ -74,6 +74,17 @@ public final class LinkSync {
         return current;
     }
 
+    /** Changes only the round's draft, and so needs no lock. */
+    public static void previewAccess(Round round) {
+        Invariant.check(round.mode() == Round.Mode.PREVIEW, "the round is not a preview");
+        Takeover takeover =
+                round.intent().reverse()
+                        ? Takeover.ofReverse(round.link().selection())
+                        : Takeover.NONE;
+        var unused = acls(round, takeover, true);
+        round.part(Part.USERS, new UserSync(round, takeover)::sync);
+    }
+
     /**
      * Reads the source's offsets, then its partitions, and then their ends. The output of the work
      * that the offsets stand for may be in a partition that is newer than the round.

@@ -15,6 +15,9 @@ public final class Names implements Predicate<String> {
     private static final int PATTERNS_MAX = 200;
     private static final int PATTERN_LENGTH_MAX = 500;
 
+    /** No name has these characters or is this long, so only a pattern for any suffix matches. */
+    private static final String ANY_SUFFIX = "\t".repeat(256);
+
     /** Brokers keep their own state in these, and do not mark all of them as internal. */
     private static final Pattern OF_BROKERS =
             Pattern.compile(
@@ -70,6 +73,11 @@ public final class Names implements Predicate<String> {
 
     private static RejectedException invalid(String message) {
         return new RejectedException(ErrorCode.INVALID_ARGUMENT, message);
+    }
+
+    /** Whether it selects the prefix and whatever follows it, apart from single exclusions. */
+    boolean includesAllWithPrefix(String prefix) {
+        return test(prefix) && test(prefix + ANY_SUFFIX);
     }
 
     @Override

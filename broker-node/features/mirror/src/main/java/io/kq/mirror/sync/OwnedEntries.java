@@ -1,33 +1,41 @@
 package io.kq.mirror.sync;
 
 import io.kq.protocol.mirror.MirrorLink;
-import io.kq.protocol.mirror.MirrorNotes;
+import io.kq.protocol.mirror.MirrorNotes.Origin;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Entries of one kind that both clusters can have, such as ACLs. The mirror changes and deletes
- * only those that it has noted: the ones that it has created, found equal to the source's, or taken
- * over in a reverse.
- *
- * @param note the flag that marks an entry as following the source
- * @param name starts a sentence about an entry
- * @param write an empty value deletes the entry
+ * Syncs the entries of one type. The mirror changes and deletes only those that it has noted: the
+ * ones that it has created, found equal to the source's, or taken over in a reverse. Every change
+ * passes {@link #withoutConflicts}. One thread.
  */
-record OwnedEntries<K, V>(
-        Round round,
-        Map<K, V> source,
-        Map<K, V> local,
-        Function<K, MirrorNotes.Key<Boolean>> note,
-        Function<K, String> name,
-        BiConsumer<K, Optional<V>> write) {
+final class OwnedEntries<K, V> {
+    private final Round round;
+    private final EntryType<K, V> type;
+    private final Map<K, V> source;
+    private final Map<K, V> local;
+
+    /** A preview stores no notes. */
+    private final Set<K> adopted = new HashSet<>();
+
+    private final Set<K> waiting = new LinkedHashSet<>();
+
+    OwnedEntries(Round round, EntryType<K, V> type, Map<K, V> source, Map<K, V> local) {
+        this.round = round;
+        this.type = type;
+        this.source = source;
+        this.local = local;
+    }
 
     /** For entries that have no value. */
     static <K extends Comparable<K>> Map<K, Boolean> present(Stream<K> keys) {
@@ -43,79 +51,150 @@ record OwnedEntries<K, V>(
         return prune(key -> true) && copied;
     }
 
+    /** The changes that were due, and had a conflict. */
+    Set<K> waiting() {
+        return waiting;
+    }
+
     /** Notes the entries that follow the source from now on, although they are older. */
     void adopt(Predicate<K> takenOver) {
-        List<MirrorNotes.Key<Boolean>> adopted = new ArrayList<>();
         local.forEach(
                 (key, value) -> {
-                    if (isOwned(key)) {
+                    boolean equal = value.equals(source.get(key));
+                    if (isOwned(key) || !(equal || (takenOver.test(key) && !isShared(key)))) {
                         return;
                     }
-                    if (value.equals(source.get(key))) {
-                        adopted.add(note.apply(key));
-                    } else if (takenOver.test(key) && !isShared(key)) {
-                        adopted.add(note.apply(key));
-                        round.report()
-                                .warn(
-                                        name.apply(key)
-                                                + (source.containsKey(key)
-                                                        ? " gets the source's value."
-                                                        : " is deleted here, because the source"
-                                                                + " lacks it."));
+                    if (type.included().test(key) && type.conflict().apply(key).isEmpty()) {
+                        adopted.add(key);
+                        if (!equal) {
+                            warnOfTakeover(key);
+                        }
                     }
                 });
-        if (round.mode() == Round.Mode.APPLY) {
-            round.target().note(adopted);
-        }
+        note(adopted, Origin.ADOPTED);
+    }
+
+    private void warnOfTakeover(K key) {
+        round.report()
+                .warn(
+                        type.name().apply(key)
+                                + (source.containsKey(key)
+                                        ? " gets the source's value."
+                                        : " is deleted here, because the source lacks it."));
     }
 
     /** Creates and updates entries. Returns whether none was rejected. */
     boolean copy(Predicate<K> which) {
-        List<K> due = new ArrayList<>();
+        List<K> wanted = new ArrayList<>();
         source.forEach(
                 (key, value) -> {
                     if (!which.test(key) || value.equals(local.get(key))) {
                         return;
                     }
-                    if (!local.containsKey(key) || (isOwned(key) && !isShared(key))) {
-                        due.add(key);
-                    } else {
-                        round.report().warn(name.apply(key) + " differs here from the source's.");
+                    if (local.containsKey(key)
+                            ? isOwned(key) && !isShared(key)
+                            : type.included().test(key)) {
+                        wanted.add(key);
+                    } else if (type.included().test(key)) {
+                        round.report()
+                                .warn(type.name().apply(key) + " differs here from the source's.");
                     }
                 });
-        if (round.mode() == Round.Mode.APPLY) {
-            round.target().note(due.stream().map(note).toList());
-        }
+        List<K> due = withoutConflicts(wanted);
+        forgetDeletedHere(which, Set.copyOf(due));
+        note(due.stream().filter(key -> !local.containsKey(key)).toList(), Origin.CREATED);
+
         boolean all = true;
         for (K key : due) {
-            all &=
-                    round.change(
-                            name.apply(key),
-                            () -> write.accept(key, Optional.ofNullable(source.get(key))));
+            Optional<V> value = Optional.ofNullable(source.get(key));
+            all &= change(key, value, () -> type.write().accept(key, value));
         }
         return all;
+    }
+
+    /** If the operator creates such an entry again, it is this cluster's own. */
+    private void forgetDeletedHere(Predicate<K> which, Set<K> due) {
+        if (round.mode() == Round.Mode.APPLY) {
+            round.target()
+                    .forget(
+                            source.keySet().stream()
+                                    .filter(key -> !local.containsKey(key) && !due.contains(key))
+                                    .filter(which.and(this::isOwned))
+                                    .map(type.note())
+                                    .toList());
+        }
     }
 
     /** Deletes the entries that the source no longer has. Returns whether none was rejected. */
     boolean prune(Predicate<K> which) {
+        List<K> revoked =
+                local.keySet().stream()
+                        .filter(key -> which.test(key) && !source.containsKey(key) && isOwned(key))
+                        .toList();
         boolean all = true;
-        for (K key : local.keySet()) {
-            if (which.test(key) && !source.containsKey(key) && isOwned(key)) {
-                all &= round.change(name.apply(key), () -> release(key));
-            }
+        for (K key : withoutConflicts(revoked)) {
+            all &=
+                    isShared(key)
+                            ? round.change(type.name().apply(key), () -> forget(key))
+                            : change(key, Optional.empty(), () -> delete(key));
         }
         return all;
     }
 
-    private void release(K key) {
-        if (!isShared(key)) {
-            write.accept(key, Optional.empty());
-        }
-        round.target().forget(List.of(note.apply(key)));
+    private void delete(K key) {
+        type.write().accept(key, Optional.empty());
+        forget(key);
     }
 
-    private boolean isOwned(K key) {
-        return isNotedBy(round.link(), key);
+    private void forget(K key) {
+        round.target().forget(List.of(type.note().apply(key)));
+    }
+
+    private boolean change(K key, Optional<V> value, Runnable apply) {
+        if (round.mode() == Round.Mode.PREVIEW) {
+            round.draft().add(type.preview().apply(key, value));
+        }
+        return round.change(type.name().apply(key), apply);
+    }
+
+    /** Leaves out the changes that must wait, and warns of them. */
+    private List<K> withoutConflicts(List<K> keys) {
+        List<K> free = new ArrayList<>();
+        List<K> blocked = new ArrayList<>();
+        keys.forEach(key -> (type.conflict().apply(key).isEmpty() ? free : blocked).add(key));
+        waiting.addAll(blocked);
+        if (!blocked.isEmpty()) {
+            K first = blocked.get(0);
+            Conflict conflict = type.conflict().apply(first).orElseThrow();
+            round.report()
+                    .warn(
+                            type.name().apply(first)
+                                    + (source.containsKey(first)
+                                            ? " is not copied"
+                                            : " stays although the source lacks it")
+                                    + ", because it applies to "
+                                    + conflict.what()
+                                    + "."
+                                    + (blocked.size() > 1
+                                            ? " So do " + (blocked.size() - 1) + " more."
+                                            : ""));
+        }
+        return free;
+    }
+
+    private void note(Collection<K> keys, Origin origin) {
+        Target target = round.target();
+        if (round.mode() == Round.Mode.APPLY) {
+            Origin stored = target.storesAccessDecisions() ? origin : Origin.UNKNOWN;
+            target.put(
+                    keys.stream()
+                            .map(key -> type.note().apply(key).note(target.mirror(), stored))
+                            .toList());
+        }
+    }
+
+    boolean isOwned(K key) {
+        return adopted.contains(key) || isNotedBy(round.link(), key);
     }
 
     /** Whether it also follows another cluster, with whose mirror this one would take turns. */
@@ -130,6 +209,10 @@ record OwnedEntries<K, V>(
     }
 
     private boolean isNotedBy(MirrorLink link, K key) {
-        return round.target().image().mirrors().note(link.name(), note.apply(key)).isPresent();
+        return round.target()
+                .image()
+                .mirrors()
+                .note(link.name(), type.note().apply(key))
+                .isPresent();
     }
 }

@@ -2,6 +2,8 @@ package io.kq.mirror.sync;
 
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorTask;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,9 @@ public final class Report {
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> unchecked = new LinkedHashSet<>();
     private final Set<String> deviations = new LinkedHashSet<>();
-    private final Set<String> accepted;
+    private final Set<String> unacceptedAccess = new LinkedHashSet<>();
+    private final Set<String> accepted = new HashSet<>();
+    private boolean hasUncheckedPasswords;
     private boolean hasOtherDifferences;
 
     public Report() {
@@ -27,8 +31,13 @@ public final class Report {
 
     /** Takes the names of the {@linkplain Deviation deviations} that are only warnings. */
     public Report(List<String> accepted) {
-        accepted.forEach(Deviation::check);
-        this.accepted = Set.copyOf(accepted);
+        accept(accepted);
+    }
+
+    /** Adds further names. */
+    public void accept(Collection<String> names) {
+        names.forEach(Deviation::check);
+        accepted.addAll(names);
     }
 
     /** Something is missing or different here. It fails a comparison and blocks a promotion. */
@@ -39,18 +48,47 @@ public final class Report {
 
     /** The same, unless the operator has accepted it. */
     public void differs(Deviation kind, String subject, String what) {
-        String name = subject.isEmpty() ? kind.label() : kind.label() + ":" + subject;
-        if (accepted.contains(name) || accepted.contains(kind.label())) {
+        add(deviations, what);
+        if (isAccepted(kind, subject)) {
             warn("Accepted: " + what);
-        } else {
-            add(deviations, what);
-            add(
-                    differences,
-                    what
-                            + " (--accept "
-                            + (name.matches("[\\w:.@=,/-]+") ? name : "'" + name + "'")
-                            + ")");
+            return;
         }
+        String name = kind.label(subject);
+        String line =
+                what
+                        + " (--accept "
+                        + (name.matches("[\\w:.@=,/-]+") ? name : "'" + name + "'")
+                        + ")";
+        add(differences, line);
+        if (kind == Deviation.ACCESS) {
+            add(unacceptedAccess, line);
+        }
+    }
+
+    private boolean isAccepted(Deviation kind, String subject) {
+        return accepted.contains(kind.label(subject)) || accepted.contains(kind.label());
+    }
+
+    /**
+     * Users may still log in here with passwords that the source has revoked. That does not block a
+     * promotion, which ends the source's authority, but health reports it until it is accepted.
+     */
+    public void uncheckedPasswords(String what) {
+        unchecked(what);
+        hasUncheckedPasswords |= !isAccepted(Deviation.ACCESS, "passwords");
+    }
+
+    public boolean hasUncheckedPasswords() {
+        return hasUncheckedPasswords;
+    }
+
+    /** The differences of the kind {@link Deviation#ACCESS}. */
+    public List<String> unacceptedAccess() {
+        return List.copyOf(unacceptedAccess);
+    }
+
+    public List<String> unchecked() {
+        return List.copyOf(unchecked);
     }
 
     /** Something that could not be compared. */
@@ -81,7 +119,10 @@ public final class Report {
         return List.copyOf(differences);
     }
 
-    /** The differences that could be accepted. Empty if there are others, which may hide some. */
+    /**
+     * The differences that are or could be accepted. Empty if there are others, which may hide
+     * some.
+     */
     public Optional<Set<String>> allDeviations() {
         return hasOtherDifferences ? Optional.empty() : Optional.of(Set.copyOf(deviations));
     }

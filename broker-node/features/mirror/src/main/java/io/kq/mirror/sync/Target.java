@@ -137,6 +137,11 @@ public record Target(
         return local.clock().nanoTime();
     }
 
+    /** Whether the cluster may store accepted differences and the origins of entries. */
+    public boolean storesAccessDecisions() {
+        return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+    }
+
     /** Whether the cluster may store what is new in version 0.5.0. */
     public boolean isUpgraded() {
         return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;

@@ -1,8 +1,8 @@
 package io.kq.mirror.sync;
 
-import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.image.UsersImage;
 import io.kq.mirror.source.SourceException;
+import io.kq.mirror.sync.AccessEntries.Login;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.backup.ClusterBackup;
@@ -10,6 +10,7 @@ import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,66 +18,67 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies the SCRAM credentials of a kq source. Kafka does not return them, so only the deletion of
- * its users and of their mechanisms is followed.
+ * Copies the SCRAM credentials of a kq source, within the {@link MirrorScope}. Kafka does not
+ * return them, so only the deletion of its users and of their mechanisms is followed.
  */
 record UserSync(Round round, Takeover takeover) {
-
-    private record Login(String user, ScramMechanism mechanism) {
-        MirrorNotes.Key<Boolean> credentialNote() {
-            return MirrorNotes.credential(user, mechanism);
-        }
-
-        /** Unlike the credential's note, it does not let the mirror replace the password. */
-        MirrorNotes.Key<Boolean> mechanismNote() {
-            return MirrorNotes.mechanism(user, mechanism);
-        }
-    }
 
     void sync() {
         round.reads().exported().ifPresentOrElse(this::copy, this::followNames);
     }
 
     private void followNames() {
-        UsersImage local = round.target().image().users();
         Map<String, Set<ScramMechanism>> source;
+        List<String> plainUsers;
         try {
             source = round.source().admin().users();
-            Stream.concat(source.keySet().stream(), plainUsers())
-                    .sorted()
-                    .filter(user -> local.of(user).isEmpty())
-                    .map(
-                            user ->
-                                    "User '"
-                                            + user
-                                            + "' cannot log in here. Use 'kq cluster import' or 'kq"
-                                            + " users create'.")
-                    .forEach(round.report()::warn);
+            plainUsers = plainUsers().toList();
         } catch (SourceException e) {
             round.report().warn(e.getMessage());
             return;
         }
+        MirrorScope scope = MirrorScope.of(round, List.of());
+        UsersImage local = round.image().users();
+        Stream.concat(source.keySet().stream(), plainUsers.stream())
+                .sorted()
+                .filter(user -> local.of(user).isEmpty() && scope.includes(new Principal(user)))
+                .map(
+                        user ->
+                                "User '"
+                                        + user
+                                        + "' cannot log in here. Use 'kq cluster import' or 'kq"
+                                        + " users create'.")
+                .forEach(round.report()::warn);
+
+        EntryType<Login, ScramCredential> credentials =
+                new AccessEntries(round.target(), scope).credentials();
         Set<String> superUsers = superUsers();
         OwnedEntries<String, Boolean> users =
                 new OwnedEntries<>(
                         round,
+                        new EntryType<>(
+                                MirrorNotes::user,
+                                user -> "User '" + user + "'",
+                                user -> scope.includes(new Principal(user)),
+                                user -> scope.conflict(new Principal(user)),
+                                (user, absent) -> delete(user, credentials)),
                         OwnedEntries.present(source.keySet().stream()),
                         OwnedEntries.present(
                                 local.byName().keySet().stream()
-                                        .filter(user -> !superUsers.contains(user))),
-                        MirrorNotes::user,
-                        user -> "User '" + user + "'",
-                        (user, absent) -> delete(user));
+                                        .filter(user -> !superUsers.contains(user))));
         // Nothing is taken over: a user whom the source never listed may log in there in another
         // way.
         users.adopt(user -> false);
         users.prune(user -> true);
-        followMechanisms(source, superUsers);
+        followMechanisms(source, credentials);
     }
 
     /** Each mechanism has a password of its own, which can be revoked while its user stays. */
-    private void followMechanisms(Map<String, Set<ScramMechanism>> source, Set<String> superUsers) {
-        UsersImage local = round.target().image().users();
+    private void followMechanisms(
+            Map<String, Set<ScramMechanism>> source,
+            EntryType<Login, ScramCredential> credentials) {
+        Set<String> superUsers = superUsers();
+        UsersImage local = round.image().users();
         Map<Login, Boolean> there = new LinkedHashMap<>();
         Map<Login, Boolean> here = new LinkedHashMap<>();
         source.forEach(
@@ -88,25 +90,23 @@ record UserSync(Round round, Takeover takeover) {
                                 .forEach(one -> here.put(new Login(user, one), true));
                     }
                 });
-        OwnedEntries<Login, Boolean> logins =
-                new OwnedEntries<>(
-                        round,
-                        there,
-                        here,
-                        Login::mechanismNote,
-                        UserSync::name,
-                        (login, absent) -> write(login, Optional.empty()));
+        // Not the credential's note, which would let the mirror replace the password.
+        EntryType<Login, Boolean> mechanisms =
+                new EntryType<>(
+                        login -> MirrorNotes.mechanism(login.user(), login.mechanism()),
+                        credentials.name(),
+                        credentials.included(),
+                        credentials.conflict(),
+                        (login, absent) -> credentials.write().accept(login, Optional.empty()));
+        OwnedEntries<Login, Boolean> logins = new OwnedEntries<>(round, mechanisms, there, here);
         logins.adopt(login -> false);
         logins.prune(login -> true);
     }
 
-    private void delete(String user) {
-        round.target()
-                .image()
-                .users()
-                .of(user)
-                .keySet()
-                .forEach(mechanism -> write(new Login(user, mechanism), Optional.empty()));
+    private void delete(String user, EntryType<Login, ScramCredential> credentials) {
+        for (ScramMechanism mechanism : round.image().users().of(user).keySet()) {
+            credentials.write().accept(new Login(user, mechanism), Optional.empty());
+        }
         round.target()
                 .forget(
                         Stream.of(ScramMechanism.values())
@@ -141,19 +141,17 @@ record UserSync(Round round, Takeover takeover) {
                                 source.put(
                                         new Login(one.user(), one.credential().mechanism()),
                                         one.credential()));
-        Map<Login, ScramCredential> local = new LinkedHashMap<>();
-        for (var user : round.target().image().users().byName().entrySet()) {
-            user.getValue()
-                    .forEach(
-                            (mechanism, one) ->
-                                    local.put(new Login(user.getKey(), mechanism), one));
-        }
+        Map<Login, ScramCredential> local = AccessEntries.credentialsIn(round.image());
         Set<String> sourceUsers =
                 source.keySet().stream().map(Login::user).collect(Collectors.toSet());
         Set<String> superUsers = superUsers();
         OwnedEntries<Login, ScramCredential> logins =
                 new OwnedEntries<>(
-                        round, source, local, Login::credentialNote, UserSync::name, this::write);
+                        round,
+                        new AccessEntries(round.target(), MirrorScope.of(round, List.of()))
+                                .credentials(),
+                        source,
+                        local);
         logins.adopt(
                 login ->
                         !superUsers.contains(login.user())
@@ -161,21 +159,10 @@ record UserSync(Round round, Takeover takeover) {
         // One user must not end up with this cluster's password and the source's.
         Set<String> ownUsers =
                 local.keySet().stream()
-                        .filter(login -> !round.target().has(login.credentialNote()))
+                        .filter(login -> !logins.isOwned(login))
                         .map(Login::user)
                         .collect(Collectors.toSet());
         logins.copy(login -> !ownUsers.contains(login.user()) || local.containsKey(login));
         logins.prune(login -> true);
-    }
-
-    private void write(Login login, Optional<ScramCredential> credential) {
-        round.target()
-                .submit(
-                        new AlterScramCredentials(
-                                login.user(), Map.of(login.mechanism(), credential), false));
-    }
-
-    private static String name(Login login) {
-        return "The " + login.mechanism().saslName() + " credential of user '" + login.user() + "'";
     }
 }

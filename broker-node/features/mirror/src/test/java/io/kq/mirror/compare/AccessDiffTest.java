@@ -95,7 +95,11 @@ class AccessDiffTest {
             Side local = side(acls, random);
             boolean equal = source.decisions().equals(local.decisions());
             assertThat(
-                            new AccessDiff(source.model(), local.model(), resources)
+                            new AccessDiff(
+                                            source.model(),
+                                            local.model(),
+                                            resources,
+                                            (who, resource, wider) -> true)
                                     .byPrincipal()
                                     .isEmpty())
                     .as("%s%n%s", source, local)

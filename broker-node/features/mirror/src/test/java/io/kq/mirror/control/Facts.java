@@ -38,16 +38,7 @@ record Facts(SimulatedCluster cluster) {
         Optional<String> value =
                 Optional.of(text).filter(one -> !one.equals(ApplicationModel.ABSENT));
         switch (words[0]) {
-            case "acl" ->
-                    cluster.setAcl(
-                            new AclBinding(
-                                    ResourceType.TOPIC,
-                                    words[4],
-                                    PatternType.LITERAL,
-                                    Principal.parse(words[2]),
-                                    AclOperation.valueOf(words[3]),
-                                    AclPermission.valueOf(name)),
-                            value.isPresent());
+            case "acl" -> cluster.setAcl(acl(key), value.isPresent());
             case "member" -> {
                 List<UserMembership> one = List.of(new UserMembership("staff", name));
                 cluster.submit(
@@ -71,6 +62,20 @@ record Facts(SimulatedCluster cluster) {
                             new MetadataOperation.AlterTopicConfigs(
                                     name, Map.of(words[0], value), false));
         }
+    }
+
+    /** Parses {@code acl ALLOW User:bob READ GROUP:app*}. The type TOPIC is left out. */
+    static AclBinding acl(String key) {
+        String[] words = key.split(" ", -1);
+        String[] resource = (words[4].contains(":") ? words[4] : "TOPIC:" + words[4]).split(":", 2);
+        boolean prefixed = resource[1].length() > 1 && resource[1].endsWith("*");
+        return new AclBinding(
+                ResourceType.valueOf(resource[0]),
+                prefixed ? resource[1].substring(0, resource[1].length() - 1) : resource[1],
+                prefixed ? PatternType.PREFIXED : PatternType.LITERAL,
+                Principal.parse(words[2]),
+                AclOperation.valueOf(words[3]),
+                AclPermission.valueOf(words[1]));
     }
 
     void setPassword(String user, ScramMechanism mechanism, Optional<String> password) {
@@ -100,7 +105,9 @@ record Facts(SimulatedCluster cluster) {
                             + " "
                             + acl.operation()
                             + " "
-                            + acl.name(),
+                            + (acl.type() == ResourceType.TOPIC ? "" : acl.type() + ":")
+                            + acl.name()
+                            + (acl.pattern() == PatternType.PREFIXED ? "*" : ""),
                     "yes");
         }
         image.acls()

@@ -33,7 +33,7 @@ class LocalEntriesTest {
     }
 
     @Test
-    void anEqualAclFollowsTheSourceUnlessOnlyLocalTopicsHaveIt() {
+    void anEqualAclFollowsTheSourceUnlessALocalTopicHasIt() {
         west.createTopic("salaries", Map.of());
         String own = "acl DENY User:bob READ salaries";
         String copied = "acl DENY User:bob READ orders";
@@ -46,7 +46,7 @@ class LocalEntriesTest {
         all.forEach(key -> source.write(key, ApplicationModel.ABSENT));
         mirror.sync();
 
-        assertThat(local.read()).containsKey(own).doesNotContainKeys(copied, both);
+        assertThat(local.read()).containsKeys(own, both).doesNotContainKey(copied);
     }
 
     @Test

@@ -21,6 +21,8 @@ import java.util.Optional;
 
 /** One coordination shard with the real decisions, which give new partitions their offsets. */
 final class SimulatedGroups implements LocalGroups {
+    final List<String> transactionalIds = new ArrayList<>();
+
     private final SimulatedCluster cluster;
     private final GroupDecisions decisions;
     private TopicIndex topics = TopicIndex.EMPTY;
@@ -93,6 +95,11 @@ final class SimulatedGroups implements LocalGroups {
     }
 
     @Override
+    public List<String> transactionalIds() {
+        return transactionalIds;
+    }
+
+    @Override
     public List<PartitionOffset> offsets(String group) {
         List<PartitionOffset> offsets = new ArrayList<>();
         shard.groupOrEmpty(group)
@@ -138,7 +145,7 @@ final class SimulatedGroups implements LocalGroups {
 
     @Override
     public Map<NamedPartition, SharePosition> queuePositions(String group) {
-        throw new UnsupportedOperationException("The simulation has no queues.");
+        return Map.of();
     }
 
     @Override

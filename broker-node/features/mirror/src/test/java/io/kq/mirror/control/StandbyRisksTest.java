@@ -6,12 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.mirror.source.AccessSettings;
 import io.kq.mirror.source.SourceException;
 import io.kq.protocol.TopicPartition;
-import io.kq.protocol.acl.AclBinding;
-import io.kq.protocol.acl.AclOperation;
-import io.kq.protocol.acl.AclPermission;
-import io.kq.protocol.acl.PatternType;
-import io.kq.protocol.acl.Principal;
-import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.mirror.MirrorCommand;
 import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.schema.SubjectVersion;
@@ -194,44 +188,6 @@ class StandbyRisksTest {
 
         assertThatThrownBy(() -> mirror.run(new MirrorCommand.Delete(false)))
                 .hasMessageContaining("--topic orders --partition 0 --offset 2");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"Group:staff,*", "User:bob,10.0.0.0/8"})
-    void aDenialThatOnlyTheSourceEnforcesIsAFinding(String who, String host) {
-        east.setAcl(
-                new AclBinding(
-                        ResourceType.TOPIC,
-                        "orders",
-                        PatternType.LITERAL,
-                        Principal.parse(who),
-                        AclOperation.READ,
-                        AclPermission.DENY,
-                        host),
-                true);
-        runBackground();
-        assertThat(mirror.status().findings()).isEmpty();
-
-        west.access = settings(false, false);
-        runBackground();
-        assertThat(mirror.status().findings()).hasSize(1);
-
-        east.access = west.access;
-        runBackground();
-        assertThat(mirror.status().findings()).isEmpty();
-    }
-
-    @Test
-    void aDeniedGroupWithoutCopiedMembersIsAFinding() {
-        east.asSource.exports = false;
-        new Facts(east).write("member bob", "yes");
-        new Facts(east).write("acl DENY Group:staff READ orders", "yes");
-        runBackground();
-        assertThat(mirror.status().findings()).hasSize(1);
-
-        east.asSource.exports = true;
-        runBackground();
-        assertThat(mirror.status().findings()).isEmpty();
     }
 
     @Test

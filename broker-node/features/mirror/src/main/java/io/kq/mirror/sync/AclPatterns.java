@@ -1,0 +1,53 @@
+package io.kq.mirror.sync;
+
+import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.PatternType;
+import java.util.NavigableSet;
+import java.util.SortedSet;
+
+/** The names that an ACL applies to. Pure. */
+final class AclPatterns {
+
+    private AclPatterns() {}
+
+    static boolean isWildcard(AclBinding acl) {
+        return acl.pattern() == PatternType.LITERAL && acl.name().equals(AclBinding.ANY_NAME);
+    }
+
+    static boolean isForOneName(AclBinding acl) {
+        return acl.pattern() == PatternType.LITERAL && !isWildcard(acl);
+    }
+
+    /** What all of its names start with. */
+    static String prefix(AclBinding acl) {
+        return isWildcard(acl) ? "" : acl.name();
+    }
+
+    static boolean matches(AclBinding acl, String name) {
+        return isForOneName(acl) ? name.equals(acl.name()) : name.startsWith(prefix(acl));
+    }
+
+    /** A view of the names that it applies to. Ignores the resource type. */
+    static SortedSet<String> matching(AclBinding acl, NavigableSet<String> names) {
+        String last = isForOneName(acl) ? acl.name() : prefix(acl) + Character.MAX_VALUE;
+        return names.subSet(prefix(acl), true, last, true);
+    }
+
+    /** Whether both apply to some resource. */
+    static boolean overlap(AclBinding one, AclBinding other) {
+        return one.type() == other.type()
+                && (matches(one, prefix(other)) || matches(other, prefix(one)));
+    }
+
+    /** The same rule for a single name. */
+    static AclBinding narrowedTo(AclBinding acl, String name) {
+        return new AclBinding(
+                acl.type(),
+                name,
+                PatternType.LITERAL,
+                acl.principal(),
+                acl.operation(),
+                acl.permission(),
+                acl.host());
+    }
+}
