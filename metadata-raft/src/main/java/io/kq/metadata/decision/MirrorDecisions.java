@@ -18,6 +18,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.ArrayList;
@@ -222,8 +223,7 @@ public record MirrorDecisions(TopicDecisions topics) {
                 "Topic '" + topic.name() + "' got more partitions during its cutover.");
         return List.of(
                 new MirrorChanged(next),
-                new MirrorChanged(
-                        MirrorNote.flag(now.mirror(), MirrorNote.Kind.CUTOVER, topic.name())));
+                new MirrorChanged(MirrorNotes.cutover(topic.name()).note(now.mirror(), true)));
     }
 
     private static List<PartitionState> startingAt(

@@ -4,9 +4,9 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Suspends the cleanup of a mirrored topic whose source may have changed its configs since they
@@ -28,9 +28,9 @@ public final class CleanupHold {
     private CleanupHold() {}
 
     /** The note that holds the topic under its present configs. */
-    public static MirrorNote note(MirrorNote.Kind kind, TopicImage topic) {
-        return new MirrorNote(
-                topic.mirror().orElseThrow().mirror(), kind, topic.id().toString(), configs(topic));
+    public static MirrorNote note(TopicImage topic) {
+        return MirrorNotes.failoverHold(topic.id())
+                .note(topic.mirror().orElseThrow().mirror(), configs(topic));
     }
 
     public static boolean applies(TopicImage topic, MetadataImage image) {
@@ -39,17 +39,16 @@ public final class CleanupHold {
             return false;
         }
         return image.mirrors()
-                .note(copy.mirror(), MirrorNote.Kind.FAILOVER_HOLD, topic.id().toString())
+                .note(copy.mirror(), MirrorNotes.failoverHold(topic.id()))
                 .filter(doubted -> isUnchanged(topic, doubted))
                 .isPresent();
     }
 
     /** Whoever lifts a retention limit wants to keep records, so that starts no compaction. */
-    private static boolean isUnchanged(TopicImage topic, String doubted) {
-        String[] values = doubted.split(";", -1);
+    private static boolean isUnchanged(TopicImage topic, List<String> doubted) {
         for (int i = 0; i < CONFIGS.size(); i++) {
             String value = value(topic, CONFIGS.get(i));
-            if (!value.equals(values[i]) && !value.equals(UNLIMITED)) {
+            if (!value.equals(doubted.get(i)) && !value.equals(UNLIMITED)) {
                 return false;
             }
         }
@@ -60,9 +59,7 @@ public final class CleanupHold {
         return topic.configs().getOrDefault(config.key(), "");
     }
 
-    private static String configs(TopicImage topic) {
-        return CONFIGS.stream()
-                .map(config -> value(topic, config))
-                .collect(Collectors.joining(";"));
+    private static List<String> configs(TopicImage topic) {
+        return CONFIGS.stream().map(config -> value(topic, config)).toList();
     }
 }

@@ -15,7 +15,7 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
-import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.record.Compression;
 import io.kq.protocol.record.CompressionCodec;
@@ -172,10 +172,7 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
         if (!copy.isReadOnly()) {
             return CleanupHold.applies(topic.orElseThrow(), image) ? 0 : Long.MAX_VALUE;
         }
-        return image.mirrors()
-                .note(copy.mirror(), MirrorNote.Kind.COMPACTABLE, partition.toString())
-                .map(Long::parseLong)
-                .orElse(0L);
+        return image.mirrors().note(copy.mirror(), MirrorNotes.compactable(partition)).orElse(0L);
     }
 
     /** Empty while its log is not open. */

@@ -94,10 +94,7 @@ record CleanupHolds(Target target) {
     /** Must precede the step that makes the topics writable, and with it starts their cleanup. */
     void holdForFailover(List<TopicImage> sealed) {
         if (followsConfigs()) {
-            target.put(
-                    sealed.stream()
-                            .map(topic -> CleanupHold.note(Kind.FAILOVER_HOLD, topic))
-                            .toList());
+            target.put(sealed.stream().map(CleanupHold::note).toList());
         }
     }
 
@@ -193,6 +190,6 @@ record CleanupHolds(Target target) {
     }
 
     private static String key(TopicImage topic) {
-        return topic.id().toString();
+        return MirrorNotes.failoverHold(topic.id()).text();
     }
 }

@@ -19,6 +19,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection.Part;
 import java.time.Duration;
@@ -253,25 +254,20 @@ final class SyncLoop implements Worker.Loop {
         Set<String> matched = target.noted(MirrorNote.Kind.MATCHED);
         List<MirrorNote> notes = new ArrayList<>();
         for (MirrorPartition one : copies) {
-            String key =
+            TopicIdPartition id =
                     new TopicIdPartition(
-                                    requireNonNull(ids.get(one.partition().topic())),
-                                    one.partition().partition())
-                            .toString();
+                            requireNonNull(ids.get(one.partition().topic())),
+                            one.partition().partition());
             boolean keeps =
                     link.selection().keepDeleted() && one.state() == MirrorPartition.State.COPYING;
-            if (!matched.remove(key) && keeps) {
-                notes.add(MirrorNote.flag(link.name(), MirrorNote.Kind.MATCHED, key));
+            if (!matched.remove(MirrorNotes.matched(id).text()) && keeps) {
+                notes.add(MirrorNotes.matched(id).note(link.name(), true));
             }
-            if (!stored.remove(key) && one.state() == MirrorPartition.State.STOPPED) {
-                notes.add(new MirrorNote(link.name(), MirrorNote.Kind.STOP, key, one.detail()));
+            if (!stored.remove(MirrorNotes.stop(id).text())
+                    && one.state() == MirrorPartition.State.STOPPED) {
+                notes.add(MirrorNotes.stop(id).note(link.name(), one.detail()));
             } else if (keeps && !one.detail().isEmpty()) {
-                notes.add(
-                        new MirrorNote(
-                                link.name(),
-                                MirrorNote.Kind.GAP,
-                                one.partition().toString(),
-                                one.detail()));
+                notes.add(MirrorNotes.gap(one.partition()).note(link.name(), one.detail()));
             }
         }
         if (isCurrent()) {

@@ -9,7 +9,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorLink;
-import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.ArrayList;
@@ -39,13 +39,11 @@ public final class Copies {
                 PartitionCopy copy =
                         byLeader.computeIfAbsent(
                                 leader, led -> new PartitionCopy(host, led, link, mirrored));
-                String key = leader.log().partition().toString();
+                TopicIdPartition id = leader.log().partition();
                 copy.update(
                         link,
-                        image.mirrors().note(link.name(), MirrorNote.Kind.STOP, key),
-                        image.mirrors()
-                                .note(link.name(), MirrorNote.Kind.MATCHED, key)
-                                .isPresent());
+                        image.mirrors().note(link.name(), MirrorNotes.stop(id)),
+                        image.mirrors().note(link.name(), MirrorNotes.matched(id)).isPresent());
                 copies.add(copy);
             }
         }

@@ -7,6 +7,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,15 +70,10 @@ public final class ConfigWatermarks {
             }
             for (int i = 0; i < topic.partitions().size(); i++) {
                 TopicIdPartition id = new TopicIdPartition(topic.id(), i);
-                obsolete.remove(id.toString());
+                obsolete.remove(MirrorNotes.compactable(id).text());
                 long end = earlierEnds.getOrDefault(id, 0L);
                 if (end > 0 && current.contains(topic.name())) {
-                    notes.add(
-                            new MirrorNote(
-                                    target.mirror(),
-                                    MirrorNote.Kind.COMPACTABLE,
-                                    id.toString(),
-                                    Long.toString(end)));
+                    notes.add(MirrorNotes.compactable(id).note(target.mirror(), end));
                 }
             }
         }

@@ -5,6 +5,7 @@ import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ record RaisedRetention(Round round, TopicImage copy, Map<String, String> source)
         List<ConfigEdit> edits = new ArrayList<>();
         for (TopicConfig config : LIMITS) {
             String value = source.get(config.key());
-            Optional<Long> earlier = noted(config).map(Long::valueOf);
+            Optional<Long> earlier = round.target().read(key(config));
             if (value != null
                     && earlier.isPresent()
                     && exceeds(Long.parseLong(value), earlier.get())
@@ -47,10 +48,9 @@ record RaisedRetention(Round round, TopicImage copy, Map<String, String> source)
         List<MirrorNote> notes = new ArrayList<>();
         for (TopicConfig config : LIMITS) {
             String value = source.get(config.key());
-            if (value != null && !noted(config).equals(Optional.of(value))) {
-                notes.add(
-                        new MirrorNote(
-                                target.mirror(), MirrorNote.Kind.RETENTION, key(config), value));
+            if (value != null
+                    && !target.read(key(config)).equals(Optional.of(Long.valueOf(value)))) {
+                notes.add(key(config).note(target.mirror(), Long.valueOf(value)));
             }
         }
         target.put(notes);
@@ -61,14 +61,7 @@ record RaisedRetention(Round round, TopicImage copy, Map<String, String> source)
         return other >= 0 && (limit < 0 || limit > other);
     }
 
-    private Optional<String> noted(TopicConfig config) {
-        return round.target()
-                .image()
-                .mirrors()
-                .note(round.link().name(), MirrorNote.Kind.RETENTION, key(config));
-    }
-
-    private String key(TopicConfig config) {
-        return copy.name() + " " + config.key();
+    private MirrorNotes.Key<Long> key(TopicConfig config) {
+        return MirrorNotes.retention(copy.name(), config.key());
     }
 }

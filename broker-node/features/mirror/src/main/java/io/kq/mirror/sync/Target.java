@@ -108,10 +108,7 @@ public record Target(
         return new TreeSet<>(image().mirrors().noted(mirror, kind));
     }
 
-    public void note(MirrorNote.Kind kind, Collection<String> keys) {
-        put(keys.stream().map(key -> MirrorNote.flag(mirror, kind, key)).toList());
-    }
-
+    /** Takes keys that {@link #noted} has returned. */
     public void forget(MirrorNote.Kind kind, Collection<String> keys) {
         put(keys.stream().map(key -> MirrorNote.removal(mirror, kind, key)).toList());
     }

@@ -9,6 +9,7 @@ import io.kq.mirror.source.SourceAdmin;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
+import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorPartition;
 import io.kq.protocol.mirror.MirrorSelection.Part;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -59,8 +60,10 @@ public record TopicSync(Round round) {
         Set<String> noted = round.target().noted(MirrorNote.Kind.UNCOPIED);
         round.target()
                 .note(
-                        MirrorNote.Kind.UNCOPIED,
-                        uncopied.stream().filter(name -> !noted.contains(name)).toList());
+                        uncopied.stream()
+                                .filter(name -> !noted.contains(name))
+                                .map(MirrorNotes::uncopied)
+                                .toList());
         uncopied.forEach(noted::remove);
         round.target()
                 .forget(MirrorNote.Kind.UNCOPIED, noted.stream().filter(round::covers).toList());
