@@ -114,7 +114,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
         PartitionRegistry partitions = partitions(context, born, storage, leaders, tiered, stop);
         settings.follow(now -> take(now, partitions, store));
-        stop.add(Stage.PARTITIONS, "compaction", cleaning(context, partitions, tiered));
+        stop.add(Stage.PARTITIONS, "compaction", cleaning(context, partitions));
 
         BrokerLifecycle lifecycle =
                 new BrokerLifecycle(
@@ -197,16 +197,12 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     /** Has records go that are too old, too many, or superseded by later ones. */
-    private static LogCleaner cleaning(
-            NodeContext node, PartitionRegistry partitions, NodeTiering tiered) {
+    private static LogCleaner cleaning(NodeContext node, PartitionRegistry partitions) {
         LiveSettings settings = node.settings();
         partitions.retainEvery(settings.started().get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL));
         LogCleaner cleaner =
                 new LogCleaner(
-                        () ->
-                                partitions.compacted().stream()
-                                        .map(tiered.tiering()::bounded)
-                                        .toList(),
+                        partitions::compacted,
                         NodeStorage.cleanerSettings(settings.now()),
                         node.clock(),
                         node.environment().faults());

@@ -65,6 +65,6 @@ final class NodeQueues {
                 .withHealth(
                         report ->
                                 report.withQueueProblems(
-                                        QueueProblem.of(shares.reports(), shares.unloadedHolds())));
+                                        QueueProblem.of(shares.reports(), shares.holds(), shares.fullPartitions())));
     }
 }

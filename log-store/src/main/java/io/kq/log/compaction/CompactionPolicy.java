@@ -58,6 +58,12 @@ public record CompactionPolicy(
                 maxLagMillis);
     }
 
+    /** The same while a replica or another copy may not have the markers and tombstones. */
+    public CompactionPolicy keepingTombstones() {
+        return new CompactionPolicy(
+                minDirtyRatio, minLagMillis, maxLagMillis, deleteRetentionMillis, segmentBytes, segmentAgeMillis, true);
+    }
+
     /**
      * Whether the active segment counts as sealed. The next append would close it, and on a quiet
      * topic there is none.

@@ -104,7 +104,7 @@ public final class ShareGroupKeys {
     public static final ConfigKey<Long> RETENTION_HOLD =
             ConfigKey.absent(
                     QueueHolds.SETTING,
-                    ConfigType.wholeNumber(LogHolds.OFF, Long.MAX_VALUE),
+                    ConfigType.wholeNumber(QueueHolds.OFF, Long.MAX_VALUE),
                     "90 days; -1 in a cluster that was bootstrapped before 0.5.0",
                     "How much longer than `retention.ms` a topic keeps the unfinished jobs of share"
                         + " groups that set `share.delivery.delay.ms`, and all records after them."
@@ -230,13 +230,13 @@ public final class ShareGroupKeys {
     /** The hold in effect. There is none while a leader of an earlier release could ignore it. */
     public static long retentionHoldMillis(Settings node, MetadataImage image) {
         if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
-            return LogHolds.OFF;
+            return QueueHolds.OFF;
         }
         return node.find(RETENTION_HOLD)
                 .orElse(
                         image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5)
                                 ? QueueHolds.DEFAULT_MILLIS
-                                : LogHolds.OFF);
+                                : QueueHolds.OFF);
     }
 
     /** The prefix that dead-letter topics need; empty if any name is allowed. */

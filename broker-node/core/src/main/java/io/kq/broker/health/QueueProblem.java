@@ -1,9 +1,11 @@
 package io.kq.broker.health;
 
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
+import io.kq.protocol.TopicPartition;
 import io.kq.broker.share.QueueHolds;
 import io.kq.broker.share.ShareNotice;
 import io.kq.broker.share.ShareReport;
-import io.kq.broker.share.UnloadedHold;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,12 +33,18 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
             Comparator.comparing(QueueProblem::kind).thenComparing(QueueProblem::groupId);
 
     /** One of each kind for each such group among the share partitions of a node. */
-    public static List<QueueProblem> of(List<ShareReport> shares, List<UnloadedHold> holds) {
+    public static List<QueueProblem> of(
+            List<ShareReport> shares, List<HoldStatus> holds, Map<TopicPartition, Hold> full) {
         List<QueueProblem> found = new ArrayList<>();
-        for (UnloadedHold hold : holds) {
-            found.add(
-                    new QueueProblem(hold.groupId(), FindingKind.RETENTION_HELD, 1, hold.reason()));
+        for (HoldStatus status : holds) {
+            Hold hold = status.hold();
+            if (hold.kind() == Hold.Kind.SHARE_GROUP || hold.kind() == Hold.Kind.UNCLAIMED_JOBS) {
+                found.add(new QueueProblem(hold.name(), FindingKind.RETENTION_HELD, 1, reason(status.partition(), hold)));
+            }
         }
+        full.forEach(
+                (partition, hold) ->
+                        found.add(new QueueProblem(hold.name(), FindingKind.JOBS_FILL_PARTITION, 1, reason(partition, hold))));
         for (ShareReport one : shares) {
             long waiting = one.backlog().archiving();
             one.deadLetterProblem()
@@ -64,11 +72,17 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
         return merged(found.stream()).limit(PROBLEMS_MAX).toList();
     }
 
+    private static String reason(TopicPartition partition, Hold hold) {
+        return partition
+                + (hold.isKnown()
+                        ? " keeps all records from the unfinished job at offset " + hold.offset() + " on."
+                        : " keeps all records, because the group's coordinator or state is unavailable.");
+    }
+
     private static FindingKind kindOf(ShareNotice notice) {
         return switch (notice.kind()) {
             case JOBS_AT_RISK -> FindingKind.JOBS_AT_RISK;
             case JOBS_UNREADABLE -> FindingKind.JOBS_UNREADABLE;
-            case RETENTION_HELD -> FindingKind.RETENTION_HELD;
             case LOCKS_INHERITED -> FindingKind.LOCKS_INHERITED;
         };
     }
@@ -155,7 +169,13 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                             "holds back the retention or compaction of",
                             "The log grows until that job is finished.",
                             "check that the disks have room, and that the group has workers",
-                            "if the group is no longer used, delete it or its offsets");
+                            "to end the hold, run the command that kq topics --describe shows");
+            case JOBS_FILL_PARTITION ->
+                    finding(
+                            "stops the producers of",
+                            "Writes are rejected at retention.bytes, because deleting the oldest records would lose jobs.",
+                            "let the workers finish, or raise the topic's retention.bytes",
+                            "set the group's errors.deadletterqueue.topic.name, with errors.deadletterqueue.copy.record.enable=true");
             case LOCKS_INHERITED ->
                     finding(
                             "has locks from before or just after a leader change in",

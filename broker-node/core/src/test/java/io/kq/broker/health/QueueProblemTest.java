@@ -32,7 +32,7 @@ class QueueProblemTest {
                 List.of(),
                 Optional.empty(),
                 Map.of(),
-                QueueProblem.of(List.of(shares), List.of()));
+                QueueProblem.of(List.of(shares), List.of(), Map.of()));
     }
 
     @Test

@@ -39,7 +39,7 @@ class TopicSettingsTest {
         return List.of(
                 settings.logConfig(topic),
                 settings.retention(topic),
-                settings.compaction(topic, 0));
+                settings.compaction(topic));
     }
 
     @ParameterizedTest

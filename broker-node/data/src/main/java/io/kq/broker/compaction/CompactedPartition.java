@@ -8,7 +8,7 @@ import io.kq.protocol.TopicPartition;
  * A partition of this node that is to be compacted.
  *
  * @param policy as its topic says
- * @param committedEnd nothing from here on is touched
+ * @param committedEnd nothing from here on is touched; a hold can put it before the high watermark
  */
 public record CompactedPartition(
         TopicPartition name, PartitionLog log, CompactionPolicy policy, long committedEnd) {}

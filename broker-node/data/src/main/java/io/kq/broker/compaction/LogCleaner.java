@@ -1,5 +1,6 @@
 package io.kq.broker.compaction;
 
+import io.kq.runtime.Invariant;
 import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionReport;
 import io.kq.log.compaction.DirtyRange;
@@ -137,7 +138,10 @@ public final class LogCleaner implements AutoCloseable {
                                     new CompactionMeans(settings.keyMapBytes(), this::took),
                                     partition.committedEnd(),
                                     clock.epochMillis());
-            return report.filter(r -> r.toOffset() > r.fromOffset()).isPresent();
+            Optional<CompactionReport> progress = report.filter(r -> r.toOffset() > r.fromOffset());
+            progress.ifPresent(
+                    done -> Invariant.checkOrder(done.toOffset(), partition.committedEnd(), "compacted end <= planned end", partition.name()));
+            return progress.isPresent();
         } catch (RejectedException refused) {
             if (!isClosed()) {
                 LOG.warn(

@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 /**
  * One holder's claim on the records of a partition.
  *
- * @param name of the share group or mirror, or the ids of the replicas; otherwise empty
+ * @param name of the share group or mirror, or the id of the broker; otherwise empty
  * @param offset the first record that must stay, or {@link #UNKNOWN}
  * @param keepsTombstones whether the tombstones and transaction markers before it must stay too
  */
@@ -25,8 +25,10 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         MIRROR,
         /** The continuous backup, which has yet to copy them. */
         BACKUP,
-        /** Replicas that are out of sync. */
-        REPLICA
+        /** A replica that is out of sync. */
+        REPLICA,
+        /** Whoever the next check finds. These records are newer than the last one. */
+        UNCHECKED
     }
 
     public Hold(Kind kind, String name, long offset) {

@@ -1,59 +1,152 @@
 package io.kq.broker.partition;
 
+import io.kq.runtime.Invariant;
+import io.kq.metadata.image.MetadataImage;
+import java.util.ArrayList;
+import io.kq.protocol.record.BatchBytes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.kq.log.PartitionLog;
+import io.kq.protocol.RejectedException;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.log.retention.SegmentFacts;
+import java.util.stream.Stream;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.compaction.CompactedPartition;
-import io.kq.protocol.RejectedException;
-import io.kq.protocol.record.BatchBytes;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+/**
+ * Asks all {@link Holder}s before retention or compaction removes a record, and remembers who kept
+ * what. Local retention, the tier and the cleaner only carry out its {@link CleanupPlan}s. Any
+ * thread.
+ */
+public final class LogHolds {
 
-/** Keeps retention and compaction from removing records that are still needed. Any thread. */
-public interface LogHolds {
+    /** Of a replica that is not leading, and so plans no retention. */
+    static final LogHolds NONE = new LogHolds();
 
-    /** A {@link #holdMillis} with which nothing is held. */
-    long OFF = -1;
+    private final List<Holder> holders = new CopyOnWriteArrayList<>();
+    private final Map<PartitionLeader, List<HoldStatus>> onRetention = new ConcurrentHashMap<>();
+    private final Map<PartitionLeader, List<HoldStatus>> onCompaction = new ConcurrentHashMap<>();
 
-    LogHolds NONE =
-            new LogHolds() {
-                @Override
-                public long holdMillis(UUID topicId) {
-                    return OFF;
-                }
+    LogHolds(Holder... builtIn) {
+        holders.addAll(List.of(builtIn));
+    }
 
-                @Override
-                public CompletableFuture<Long> deletableEnd(PartitionLeader leader, Expiry expiry) {
-                    return completedFuture(expiry.end());
-                }
+    /** Call it before the node registers, because until then nothing is removed. */
+    public void add(Holder holder) {
+        holders.add(holder);
+    }
 
-                @Override
-                public CompactedPartition bounded(CompactedPartition partition) {
-                    return partition;
-                }
-            };
+    /** {@link Holder#admit} */
+    public void admit(PartitionLeader leader, BatchBytes batch) {
+        for (Holder holder : holders) {
+            holder.admit(leader, batch);
+        }
+    }
+
+    /** How far a leader may move the log start. Blocks for the searches, but not for other nodes. */
+    public <E extends Exception> CompletableFuture<CleanupPlan> planRetention(
+            PartitionLeader leader, RetentionPolicy policy, Holder.Search<E> search) throws E {
+        long start = leader.reads().logStartOffset();
+        long policyEnd = search.retainedFrom(policy);
+        List<SegmentFacts> segments = policyEnd > start ? leader.log().tiering().segments() : List.of();
+
+        CompletableFuture<List<Hold>> all = completedFuture(List.of());
+        for (Holder holder : holders) {
+            // A queue must not turn jobs into dead letters that an earlier holder keeps anyway.
+            long expiredEnd = new CleanupPlan(start, policyEnd, all.getNow(List.of())).end();
+            all = all.thenCombine(
+                    holder.onRetention(leader, policy, expiredEnd, search),
+                    (earlier, own) -> Stream.concat(earlier.stream(), own.stream()).toList());
+        }
+        long formerEnd = formerEnd(leader, policy, search);
+        return all.thenApply(
+                holds -> {
+                    CleanupPlan plan = new CleanupPlan(start, policyEnd, holds);
+                    long queueEnd = holds.stream().filter(hold -> hold.kind() != Hold.Kind.MIRROR).mapToLong(Hold::offset).min().orElse(Long.MAX_VALUE);
+                    Invariant.checkEqual(plan.end(), Math.max(start, Math.min(formerEnd, queueEnd)), "planned end == former end", leader.partition());
+                    remember(leader, plan, false, segments);
+                    return plan;
+                });
+    }
 
     /**
-     * What retention would delete.
+     * How far a replica may be compacted. May block on the disk.
      *
-     * @param end the log start offset without any hold
-     * @param forcedEnd the records before it exceed the size limit or the longest hold
-     * @param oversizeEnd the records before it exceed the size limit
+     * @param leader null if the replica follows
      */
-    record Expiry(long end, long forcedEnd, long oversizeEnd) {}
+    CleanupPlan planCompaction(PartitionLog log, long committedEnd, @Nullable PartitionLeader leader) {
+        CleanupPlan plan =
+                new CleanupPlan(
+                        0,
+                        committedEnd,
+                        holders.stream().flatMap(holder -> holder.onCompaction(log, committedEnd).stream()).toList());
+        if (leader != null) {
+            remember(leader, plan, true, plan.limit().isPresent() ? sealedSegments(log) : List.of());
+        }
+        return plan;
+    }
 
-    /**
-     * Sees each batch of a producer before it is appended. Never blocks.
-     *
-     * @throws RejectedException LIMIT_EXCEEDED: the partition is full of held records
-     */
-    default void admit(PartitionLeader leader, BatchBytes batch) {}
+    /** Retention as it was decided before the plan, without the queues. */
+    private <E extends Exception> long formerEnd(PartitionLeader leader, RetentionPolicy policy, Holder.Search<E> search) throws E {
+        MetadataImage image = ((MirrorHolds) holders.get(0)).metadata().get();
+        boolean held = image.topic(leader.topicId()).filter(topic -> CleanupHold.applies(topic, image)).isPresent();
+        RetentionPolicy enforced = held ? RetentionPolicy.keepAll() : policy;
+        return Math.min(search.retainedFrom(enforced), SourceHold.of(leader.log().partition(), enforced, image).deletableEnd(search));
+    }
 
-    /** How much longer than its retention a record may be kept, or {@link #OFF}. Never blocks. */
-    long holdMillis(UUID topicId);
+    /** The former limit of the queues on compaction. */
+    long formerQueueEnd(PartitionLog log, long end) {
+        return holders.stream()
+                .filter(holder -> holder.getClass().getSimpleName().equals("QueueHolds"))
+                .flatMap(holder -> holder.onCompaction(log, end).stream())
+                .mapToLong(hold -> Math.max(0, hold.offset()))
+                .reduce(end, Math::min);
+    }
 
-    /** How far the log start may move now. It may ask other nodes, but never blocks or fails. */
-    CompletableFuture<Long> deletableEnd(PartitionLeader leader, Expiry expiry);
+    /** The active segment is not compacted anyway. */
+    private static List<SegmentFacts> sealedSegments(PartitionLog log) {
+        try {
+            List<SegmentFacts> segments = log.tiering().segments();
+            return segments.subList(0, Math.max(0, segments.size() - 1));
+        } catch (RejectedException closedOrFailed) {
+            return List.of();
+        }
+    }
 
-    /** The part of a replica that may be compacted now. May block on the disk. */
-    CompactedPartition bounded(CompactedPartition partition);
+    private void remember(
+            PartitionLeader leader, CleanupPlan plan, boolean compaction, List<SegmentFacts> segments) {
+        List<HoldStatus> found = new ArrayList<>();
+        for (Hold hold : plan.holds()) {
+            long bytes = plan.bytesKeptBy(hold, segments);
+            // The expired records of a tiered topic may all be in the object store.
+            boolean keeps = compaction ? bytes > 0 || hold.keepsTombstones() : plan.keepsRecords(hold);
+            if (keeps && hold.kind() != Hold.Kind.UNCHECKED) {
+                found.add(new HoldStatus(leader.log().partition(), leader.partition(), hold, compaction, bytes));
+            }
+        }
+        Map<PartitionLeader, List<HoldStatus>> known = compaction ? onCompaction : onRetention;
+        if (!found.isEmpty()) {
+            known.put(leader, found);
+        } else if (plan.limit().filter(hold -> !compaction && hold.kind() == Hold.Kind.UNCHECKED).isEmpty()) {
+            known.remove(leader);
+        }
+    }
+
+    /** The holds that keep records of the partitions that this node leads. Never blocks. */
+    public List<HoldStatus> status() {
+        forgetEnded();
+        return Stream.concat(onRetention.values().stream(), onCompaction.values().stream())
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Forgets ended leader epochs, and topics that are no longer compacted. */
+    void forgetEnded() {
+        onRetention.keySet().removeIf(leader -> !leader.isLeading());
+        onCompaction.keySet().removeIf(leader -> !leader.isLeading() || !leader.log().config().compacted());
+    }
 }

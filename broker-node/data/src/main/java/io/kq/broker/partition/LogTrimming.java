@@ -36,10 +36,12 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         return count == 0 ? start : Math.max(start, segments.get(count - 1).endOffset());
     }
 
-    /** Deletes what the policy of a topic without tiering lets go of, up to an offset. */
-    void retain(RetentionPolicy policy, long endMax, long nowMillis) {
+    /** Deletes what the policy of a topic without tiering lets go of, within the plan. */
+    void retain(RetentionPolicy policy, CleanupPlan plan, long nowMillis) {
         long before = log.logStartOffset();
-        if (log.retain(policy, Math.min(endMax, reads.highWatermark()), nowMillis) > before) {
+        long end = Math.min(plan.end(), reads.highWatermark());
+        plan.checkAllows(end, log.partition());
+        if (log.retain(policy, end, nowMillis) > before) {
             startMoved.run();
         }
     }

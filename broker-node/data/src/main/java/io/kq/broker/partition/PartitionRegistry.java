@@ -1,5 +1,8 @@
 package io.kq.broker.partition;
 
+import io.kq.metadata.image.PartitionImage;
+import static java.util.Objects.requireNonNull;
+import io.kq.log.compaction.CompactionPolicy;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
 import io.kq.broker.partition.files.LogDeletions;
@@ -59,7 +62,8 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Roles roles;
     private final Function<TopicIdPartition, PartitionTier> tiers;
     private volatile Optional<RemoteLogs> remote = Optional.empty();
-    private volatile LogHolds holds = LogHolds.NONE;
+    private final LogHolds holds =
+ new LogHolds(new MirrorHolds(() -> this.applied), new ReplicaHolds(() -> this.applied));
 
     private final Routing routing;
     private final ReadRouting readRouting;
@@ -277,9 +281,9 @@ public final class PartitionRegistry implements AutoCloseable {
                 });
     }
 
-    /** Makes retention and compaction ask first. Call it before {@link #registered}. */
-    public void holdWith(LogHolds queues) {
-        holds = queues;
+    /** Who keeps records beyond their retention or compaction. */
+    public LogHolds holds() {
+        return holds;
     }
 
     /** Has old records deleted again and again. */
@@ -294,6 +298,7 @@ public final class PartitionRegistry implements AutoCloseable {
                                     loop,
                                     fileThreads,
                                     around.clock());
+                    holds.forgetEnded();
                     hosted.values().forEach(retention::apply);
                     retainEvery(interval);
                 });
@@ -302,9 +307,42 @@ public final class PartitionRegistry implements AutoCloseable {
     /** The partitions here that are to be compacted, as they are now. Any thread; may block. */
     public List<CompactedPartition> compacted() {
         // An earlier image may lack the groups that hold records.
-        return showsThisProcess()
-                ? defaults.compacted(hosted, applied).stream().map(holds::bounded).toList()
-                : List.of();
+        if (!showsThisProcess()) {
+            return List.of();
+        }
+        return hosted.entrySet().stream()
+                .flatMap(one -> compacted(one.getKey(), one.getValue()).stream())
+                .toList();
+    }
+
+    /** A partition as it was limited before the plan, without the backup. */
+    public CompactedPartition formerlyCompacted(CompactedPartition planned) {
+        TopicIdPartition id = planned.log().partition();
+        PartitionImage partition = applied.partition(id).orElseThrow();
+        CompactionPolicy policy = applied.topic(id.topicId()).flatMap(defaults::compaction).orElseThrow();
+        long end = Math.min(MirrorHolds.compactableEnd(id, applied), requireNonNull(hosted.get(id)).state().watermark().offset());
+        return new CompactedPartition(
+                planned.name(),
+                planned.log(),
+                partition.isr().containsAll(partition.replicas()) ? policy : policy.keepingTombstones(),
+                holds.formerQueueEnd(planned.log(), end));
+    }
+
+    private Optional<CompactedPartition> compacted(TopicIdPartition id, HostedPartition here) {
+        PartitionLog log = here.log().orElse(null);
+        CompactionPolicy policy =
+                applied.topic(id.topicId())
+                        .filter(topic -> id.partition() < topic.partitions().size())
+                        .flatMap(defaults::compaction)
+                        .orElse(null);
+        if (log == null || policy == null) {
+            return Optional.empty();
+        }
+        CleanupPlan plan = holds.planCompaction(log, here.state().watermark().offset(), here.leader());
+        plan.checkAllows(plan.end(), id);
+        return Optional.of(
+                new CompactedPartition(
+                        here.name(), log, plan.keepsTombstones() ? policy.keepingTombstones() : policy, plan.end()));
     }
 
     /** The configs in effect for topics on this node. Any thread. */

@@ -30,66 +30,43 @@ record Retention(
         if (leader == null) {
             return;
         }
-        LogTrimming trimming = leader.reads().trimming();
+
         onFiles(
                 here,
                 leader,
                 topic -> {
-                    long holdMillis = leader.reads().holds().holdMillis(topic.id());
                     if (topic.isTiered()) {
-                        trimming.retainUploaded(
-                                settings.get().localRetention(topic), clock.epochMillis());
-                    } else if (holdMillis == LogHolds.OFF || topic.internal()) {
-                        retain(leader, topic, Long.MAX_VALUE);
+                        // This removes only local copies. The tier's writer moves the log start.
+                        leader.reads().trimming().retainUploaded(settings.get().localRetention(topic), clock.epochMillis());
                     } else {
-                        retainUnheld(here, leader, topic, holdMillis);
+                        retain(here, leader, topic);
                     }
                 });
     }
 
     /** The files are not busy while other nodes are asked, or a change of role would wait too. */
-    private void retainUnheld(
-            HostedPartition here, PartitionLeader leader, TopicImage topic, long holdMillis) {
+    private void retain(HostedPartition here, PartitionLeader leader, TopicImage topic) {
         LogTrimming trimming = leader.reads().trimming();
-        RetentionPolicy policy = policy(topic);
         long nowMillis = clock.epochMillis();
-        LogHolds.Expiry expiry =
-                new LogHolds.Expiry(
-                        trimming.expiredEnd(policy, nowMillis),
-                        trimming.expiredEnd(policy.extendedBy(holdMillis), nowMillis),
-                        trimming.expiredEnd(
-                                new RetentionPolicy(-1, policy.retentionBytes()), nowMillis));
-        CompletableFuture<Long> deletable = leader.reads().holds().deletableEnd(leader, expiry);
-        if (deletable.isDone()) {
-            retain(leader, topic, deletable.join());
+        CompletableFuture<CleanupPlan> planned =
+                leader.reads().holds().planRetention(leader, settings.get().retention(topic), policy -> trimming.expiredEnd(policy, nowMillis));
+        if (planned.isDone()) {
+            carryOut(planned.join(), leader, topic);
             return;
         }
+
         var unused =
-                deletable
-                        .thenComposeAsync(end -> here.files().thenApply(idle -> end), loop::submit)
+                planned.thenComposeAsync(plan -> here.files().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(
-                                end ->
-                                        onFiles(
-                                                here,
-                                                leader,
-                                                current -> retain(leader, current, end)),
+                                plan -> onFiles(here, leader, current -> carryOut(plan, leader, current)),
                                 loop::submit);
     }
 
-    private void retain(PartitionLeader leader, TopicImage topic, long endMax) {
+    /** The topic's retention may have been raised since the plan. */
+    private void carryOut(CleanupPlan plan, PartitionLeader leader, TopicImage topic) {
         if (!topic.isTiered()) {
-            LogTrimming trimming = leader.reads().trimming();
-            RetentionPolicy policy = policy(topic);
-            long nowMillis = clock.epochMillis();
-            long unheld =
-                    SourceHold.of(leader.log().partition(), policy, image.get())
-                            .deletableEnd(limits -> trimming.expiredEnd(limits, nowMillis));
-            trimming.retain(policy, Math.min(endMax, unheld), nowMillis);
+            leader.reads().trimming().retain(settings.get().retention(topic), plan, clock.epochMillis());
         }
-    }
-
-    private RetentionPolicy policy(TopicImage topic) {
-        return settings.get().enforcedRetention(topic, image.get());
     }
 
     /** Skips a partition whose files are busy; the next round gets it. */

@@ -22,12 +22,6 @@ public record SourceHold(long offset, RetentionPolicy overrides) {
 
     private static final long UNLIMITED = -1;
 
-    /** Finds the log start offset that a policy leads to. */
-    @FunctionalInterface
-    public interface Search<E extends Exception> {
-        long retainedFrom(RetentionPolicy policy) throws E;
-    }
-
     /** A mirror that skips the topic configs leaves the retention to the operator. */
     public static boolean appliesTo(TopicImage topic, MetadataImage image) {
         return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5
@@ -70,7 +64,7 @@ public record SourceHold(long offset, RetentionPolicy overrides) {
     }
 
     /** How far retention may move the log start. */
-    public <E extends Exception> long deletableEnd(Search<E> search) throws E {
+    public <E extends Exception> long deletableEnd(Holder.Search<E> search) throws E {
         return overrides.equals(RetentionPolicy.keepAll())
                 ? offset
                 : Math.max(offset, search.retainedFrom(overrides));

@@ -123,7 +123,7 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
     }
 
     /** How the topic's partitions are compacted; empty: not at all. */
-    Optional<CompactionPolicy> compaction(TopicImage topic, int partition) {
+    Optional<CompactionPolicy> compaction(TopicImage topic) {
         return isCompacted(topic)
                 ? Optional.of(
                         new CompactionPolicy(
@@ -133,59 +133,8 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                                 number(TopicConfig.MAX_COMPACTION_LAG_MS, topic),
                                 number(TopicConfig.DELETE_RETENTION_MS, topic),
                                 number(TopicConfig.SEGMENT_BYTES, topic),
-                                segmentAgeMillis(topic),
-                                hasReplicaBehind(topic.partitions().get(partition))))
+                                segmentAgeMillis(topic)))
                 : Optional.empty();
-    }
-
-    /**
-     * A replica that misses a marker cannot end its transaction, and one that misses a tombstone
-     * keeps the key.
-     */
-    private static boolean hasReplicaBehind(PartitionImage partition) {
-        return !partition.isr().containsAll(partition.replicas());
-    }
-
-    /** Those of the partitions hosted here that are to be compacted. */
-    List<CompactedPartition> compacted(
-            Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
-        List<CompactedPartition> compacted = new ArrayList<>();
-        hosted.forEach(
-                (id, here) ->
-                        image.topic(id.topicId())
-                                .filter(topic -> id.partition() < topic.partitions().size())
-                                .flatMap(topic -> compaction(topic, id.partition()))
-                                .flatMap(
-                                        policy ->
-                                                compacted(here, policy, compactableEnd(id, image)))
-                                .ifPresent(compacted::add));
-        return compacted;
-    }
-
-    /** A copy's newest records may have been written after its source has stopped compacting. */
-    public static long compactableEnd(TopicIdPartition partition, MetadataImage image) {
-        Optional<TopicImage> topic = image.topic(partition.topicId());
-        MirroredTopic copy = topic.flatMap(TopicImage::mirror).orElse(null);
-        if (copy == null || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
-            return Long.MAX_VALUE;
-        }
-        if (!copy.isReadOnly()) {
-            return CleanupHold.applies(topic.orElseThrow(), image) ? 0 : Long.MAX_VALUE;
-        }
-        return image.mirrors().note(copy.mirror(), MirrorNotes.compactable(partition)).orElse(0L);
-    }
-
-    /** Empty while its log is not open. */
-    private static Optional<CompactedPartition> compacted(
-            HostedPartition here, CompactionPolicy policy, long endOffset) {
-        return here.log()
-                .map(
-                        open ->
-                                new CompactedPartition(
-                                        here.name(),
-                                        open,
-                                        policy,
-                                        Math.min(endOffset, here.state().watermark().offset())));
     }
 
     /** How long and up to which size a tiered topic's uploaded records stay on the brokers too. */
@@ -199,11 +148,6 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
         return new RetentionPolicy(
                 millis == AS_TOTAL ? total.retentionMillis() : millis,
                 bytes == AS_TOTAL ? total.retentionBytes() : bytes);
-    }
-
-    /** The retention that deletes records now: none during a {@link CleanupHold}. */
-    public RetentionPolicy enforcedRetention(TopicImage topic, MetadataImage image) {
-        return CleanupHold.applies(topic, image) ? RetentionPolicy.keepAll() : retention(topic);
     }
 
     /** How long and up to which size the topic's records are kept. */

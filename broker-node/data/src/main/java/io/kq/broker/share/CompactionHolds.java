@@ -72,8 +72,7 @@ final class CompactionHolds {
         Known known = lookup.result().getNow(lookup.before());
         if (known.holds().isEmpty()) {
             return List.of(
-                    new Hold(
-                            Hold.Kind.UNCLAIMED_JOBS, "", awaitsGroups ? 0 : known.committedEnd()));
+                    awaitsGroups ? new Hold(Hold.Kind.UNCLAIMED_JOBS, "", 0) : new Hold(Hold.Kind.UNCHECKED, "", known.committedEnd()));
         }
         long overdueEnd = policy.strict() ? 0 : olderEnd(log, policy.millis());
         return known.holds().stream()
@@ -126,30 +125,6 @@ final class CompactionHolds {
                 .exceptionally(unavailable -> Hold.UNKNOWN);
     }
 
-    /**
-     * The holds of groups that have never fetched, in the compacted partitions that a node leads.
-     */
-    List<UnloadedHold> idleHolds(int nodeId, TopicSettings settings, MetadataImage image) {
-        List<UnloadedHold> holds = new ArrayList<>();
-        lookups.forEach(
-                (id, lookup) -> {
-                    TopicImage topic = image.topic(id.topicId()).orElse(null);
-                    Known known = lookup.result().getNow(lookup.before());
-                    if (topic != null
-                            && known.committedEnd() > 0
-                            && settings.includes(TopicConfig.CLEANUP_POLICY, topic, "compact")
-                            && image.partition(id)
-                                    .filter(at -> at.leader() == nodeId)
-                                    .isPresent()) {
-                        TopicPartition name = new TopicPartition(topic.name(), id.partition());
-                        known.holds().stream()
-                                .filter(hold -> hold.offset() <= 0)
-                                .forEach(hold -> holds.add(UnloadedHold.ofCompaction(hold, name)));
-                    }
-                });
-        return holds;
-    }
-
     /** The end of the first segments that are older than the longest hold. */
     private long olderEnd(PartitionLog log, long holdMillis) {
         try {
@@ -161,10 +136,6 @@ final class CompactionHolds {
         } catch (RejectedException unreadable) {
             return 0;
         }
-    }
-
-    void forget(TopicIdPartition id) {
-        lookups.remove(id);
     }
 
     void forgetDeleted(MetadataImage image) {

@@ -20,7 +20,7 @@ final class ForcedDeletion {
      *
      * @param heldFrom at least the log start offset
      */
-    long deletableEnd(LogHolds.Expiry expiry, long heldFrom, long nowNanos) {
+    long deletableEnd(Expiry expiry, long heldFrom, long nowNanos) {
         if (awaitedEnd <= heldFrom || awaitedEnd > expiry.forcedEnd()) {
             awaitedEnd = expiry.forcedEnd() > heldFrom ? expiry.forcedEnd() : 0;
             sinceNanos = nowNanos;

@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * How one topic holds jobs, according to its configs and its cluster. Pure.
  *
- * @param millis how much longer than its retention a job is kept, or {@link LogHolds#OFF}
+ * @param millis how much longer than its retention a job is kept, or {@link QueueHolds#OFF}
  * @param strict whether a job stays beyond that and beyond the size limit, unless a dead letter has
  *     saved it
  * @param stored who holds the topic's jobs
@@ -23,7 +23,7 @@ import java.util.Optional;
 public record HoldPolicy(
         long millis, boolean strict, Optional<JobHolders> stored, boolean inherited) {
 
-    static final HoldPolicy OFF = new HoldPolicy(LogHolds.OFF, false, Optional.empty(), false);
+    static final HoldPolicy OFF = new HoldPolicy(QueueHolds.OFF, false, Optional.empty(), false);
 
     /** The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that defers to the node. */
     private static final long AS_NODE = -2;
@@ -41,10 +41,10 @@ public record HoldPolicy(
                 own != AS_NODE
                         ? own
                         : Math.max(
-                                setting, copied.map(JobHolders::holdMillis).orElse(LogHolds.OFF));
+                                setting, copied.map(JobHolders::holdMillis).orElse(QueueHolds.OFF));
         return new HoldPolicy(
                 millis,
-                millis != LogHolds.OFF && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
+                millis != QueueHolds.OFF && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
                 stored,
                 copied.isPresent());
     }

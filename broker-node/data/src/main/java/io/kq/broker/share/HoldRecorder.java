@@ -141,7 +141,7 @@ final class HoldRecorder {
             TopicImage topic, Lookup lookup, boolean scheduled, long setting, long nowMillis) {
         HoldPolicy policy = HoldPolicy.of(topic, lookup.image(), setting);
         // A standby follows the record of its source.
-        if (policy.millis() == LogHolds.OFF || topic.isReadOnly()) {
+        if (policy.millis() == QueueHolds.OFF || topic.isReadOnly()) {
             return Map.of();
         }
         List<Group> holders =

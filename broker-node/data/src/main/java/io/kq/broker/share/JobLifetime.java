@@ -19,7 +19,7 @@ record JobLifetime(
         RetentionPolicy retention, long compactionMillis, long holdMillis, boolean strict) {
 
     static final JobLifetime UNLIMITED =
-            new JobLifetime(RetentionPolicy.keepAll(), -1, LogHolds.OFF, false);
+            new JobLifetime(RetentionPolicy.keepAll(), -1, QueueHolds.OFF, false);
 
     static JobLifetime of(TopicImage topic, TopicSettings settings, HoldPolicy policy) {
         long hold = policy.millis();
@@ -54,7 +54,7 @@ record JobLifetime(
      * Whether the group copies its unfinished jobs into dead letters before retention deletes them.
      */
     boolean savesJobsOf(ShareGroupConfig group) {
-        return holdMillis != LogHolds.OFF && group.copiesDeadLetters();
+        return holdMillis != QueueHolds.OFF && group.copiesDeadLetters();
     }
 
     /** The settings that {@link #millis} follows from. */

@@ -40,9 +40,6 @@ public final class LedShare implements PartitionWatcher {
     private static final int FIRST_READ_BYTES = 1 << 20;
     private static final int BACKGROUND_READS = 16;
 
-    /** A group that lags by fewer offsets holds back too little compaction to be reported. */
-    private static final long REPORTED_LAG = 10_000;
-
     private final ShareKey key;
     private final SharePartition partition;
     private final PartitionLeader leader;
@@ -71,9 +68,6 @@ public final class LedShare implements PartitionWatcher {
      * How many more deliveries leave the event loop, because a recent one had to be decompressed.
      */
     private final AtomicInteger backgroundReads = new AtomicInteger();
-
-    /** Where the log would start without holds, as of the last check of its retention. */
-    private volatile long expiredEnd;
 
     LedShare(
             ShareClaim claim,
@@ -107,18 +101,14 @@ public final class LedShare implements PartitionWatcher {
      *
      * @param deadLetterEnd the unfinished jobs before it become dead letters
      */
-    CompletableFuture<Long> hold(long expiredEnd, long deadLetterEnd) {
-        this.expiredEnd = expiredEnd;
+    CompletableFuture<Long> hold(long deadLetterEnd) {
         partition.trim(leader.reads().logStartOffset());
         return partition.expireBefore(deadLetterEnd);
     }
 
     /** Nothing is expired any more, perhaps because the retention was raised. */
     void endHold() {
-        if (expiredEnd > 0) {
-            expiredEnd = 0;
-            var unused = partition.expireBefore(0);
-        }
+        var unused = partition.expireBefore(0);
     }
 
     public SharePartition partition() {
@@ -300,10 +290,10 @@ public final class LedShare implements PartitionWatcher {
                 partition.deadLetterProblem(),
                 stall(),
                 Duration.ZERO,
-                notices(backlog));
+                notices());
     }
 
-    private List<ShareNotice> notices(ShareBacklog backlog) {
+    private List<ShareNotice> notices() {
         Map<ShareNotice.Kind, String> found = new EnumMap<>(ShareNotice.Kind.class);
         JobLifetime lifetime = group.lifetimeAsHolder(key.groupId(), leader.topicId());
         schedule.risk(partition.outerScheduled(), lifetime, group.config())
@@ -311,17 +301,6 @@ public final class LedShare implements PartitionWatcher {
         partition
                 .readProblem()
                 .ifPresent(why -> found.put(ShareNotice.Kind.JOBS_UNREADABLE, "fails: " + why));
-        boolean holdsCompaction =
-                lifetime.compactionMillis() >= 0
-                        && (backlog.deferred().scheduled() > 0
-                                || backlog.endOffset() - backlog.startOffset() >= REPORTED_LAG);
-        if (lifetime.holdMillis() > 0 && (backlog.startOffset() < expiredEnd || holdsCompaction)) {
-            found.put(
-                    ShareNotice.Kind.RETENTION_HELD,
-                    "keeps all records from the unfinished job at offset "
-                            + backlog.startOffset()
-                            + " on.");
-        }
         long inherited = inheritedLocks.lastingCount();
         if (inherited > 0) {
             found.put(ShareNotice.Kind.LOCKS_INHERITED, "has " + inherited + " of them.");

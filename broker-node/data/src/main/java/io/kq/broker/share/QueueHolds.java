@@ -1,5 +1,9 @@
 package io.kq.broker.share;
 
+import java.util.HashMap;
+import io.kq.broker.partition.Holder;
+import io.kq.log.PartitionLog;
+import io.kq.log.retention.RetentionPolicy;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.compaction.CompactedPartition;
@@ -38,10 +42,13 @@ import java.util.stream.Stream;
  * records who holds it ({@link HoldRecorder}). How far is not stored: a leader asks those groups
  * before each deletion, so a new leader needs no handover, and followers only follow. Any thread.
  */
-public final class QueueHolds implements LogHolds {
+public final class QueueHolds implements Holder {
 
     /** The node setting with the longest hold. */
     public static final String SETTING = "group.share.retention.hold.ms";
+
+    /** The value with which nothing is held. */
+    public static final long OFF = -1;
 
     /** Its default in a new cluster. */
     public static final long DEFAULT_MILLIS = Duration.ofDays(90).toMillis();
@@ -78,8 +85,6 @@ public final class QueueHolds implements LogHolds {
     private final Set<PartitionLeader> asking = ConcurrentHashMap.newKeySet();
     private final Map<PartitionLeader, Full> full = new ConcurrentHashMap<>();
 
-    /** As of each partition's last check. */
-    private final Map<PartitionLeader, List<UnloadedHold>> unloaded = new ConcurrentHashMap<>();
 
     /** {@code setting}: the value of {@link #SETTING}. */
     public QueueHolds(
@@ -140,8 +145,7 @@ public final class QueueHolds implements LogHolds {
                 .with("setting", TopicConfig.RETENTION_BYTES.key());
     }
 
-    @Override
-    public long holdMillis(UUID topicId) {
+    private long holdMillis(UUID topicId) {
         return metadata.get()
                 .topic(topicId)
                 .filter(topic -> !groups.delaying().isEmpty() || recorder.hasJobs(topic))
@@ -150,48 +154,38 @@ public final class QueueHolds implements LogHolds {
     }
 
     @Override
-    public CompletableFuture<Long> deletableEnd(PartitionLeader leader, Expiry expiry) {
-        long logStart = leader.reads().logStartOffset();
-        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
-        if (topic == null || expiry.end() <= logStart) {
-            unloaded.remove(leader);
+    public <E extends Exception> CompletableFuture<List<Hold>> onRetention(
+            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search) throws E {
+        long holdMillis = holdMillis(leader.topicId());
+        if (holdMillis == OFF || expiredEnd <= leader.reads().logStartOffset()) {
             full.remove(leader);
             if (expiring.remove(leader) != null) {
                 partitions.loadedIn(leader.log().partition()).forEach(LedShare::endHold);
             }
-            return completedFuture(logStart);
+            return completedFuture(List.of());
         }
-        if (!asking.add(leader)) {
-            return completedFuture(logStart);
+        long forcedEnd = search.retainedFrom(policy.extendedBy(holdMillis));
+        long oversizeEnd = search.retainedFrom(new RetentionPolicy(-1, policy.retentionBytes()));
+        return check(leader, new Expiry(expiredEnd, Math.min(expiredEnd, forcedEnd), Math.min(expiredEnd, oversizeEnd)));
+    }
+
+    private CompletableFuture<List<Hold>> check(PartitionLeader leader, Expiry expiry) {
+        List<Hold> unchecked = List.of(new Hold(Hold.Kind.UNCHECKED, "", Hold.UNKNOWN));
+        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
+        if (topic == null || !asking.add(leader)) {
+            return completedFuture(unchecked);
         }
 
         RetentionHolds check =
-                expiring.computeIfAbsent(
-                        leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
+                expiring.computeIfAbsent(leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
         return check.check(topic, policyOf(topic), expiry)
                 .thenApply(
                         holds -> {
-                            setFull(
-                                    leader,
-                                    check.overSizeLimit()
-                                            .map(hold -> new Full(hold, topic.configs(), expiry)));
-                            unloaded.put(leader, unloadedOf(leader, holds, expiry));
-                            long heldFrom =
-                                    holds.stream().mapToLong(Hold::offset).min().orElseThrow();
-                            return Math.min(expiry.end(), Math.max(logStart, heldFrom));
+                            setFull(leader, check.overSizeLimit().map(hold -> new Full(hold, topic.configs(), expiry)));
+                            return holds;
                         })
-                .exceptionally(
-                        Bugs.orElse("Failed to check the holds on expired records", logStart))
-                .whenComplete((end, failure) -> asking.remove(leader));
-    }
-
-    private static List<UnloadedHold> unloadedOf(
-            PartitionLeader leader, List<Hold> holds, Expiry expiry) {
-        return holds.stream()
-                .filter(hold -> hold.offset() < expiry.end())
-                .filter(hold -> !hold.isKnown() || hold.kind() == Hold.Kind.UNCLAIMED_JOBS)
-                .map(hold -> UnloadedHold.ofRetention(hold, leader.partition()))
-                .toList();
+                .exceptionally(Bugs.orElse("Failed to check the holds on expired records", unchecked))
+                .whenComplete((holds, failure) -> asking.remove(leader));
     }
 
     private void setFull(PartitionLeader leader, Optional<Full> state) {
@@ -218,7 +212,7 @@ public final class QueueHolds implements LogHolds {
             full.remove(leader);
             return;
         }
-        var unused = deletableEnd(leader, state.expiry());
+        var unused = check(leader, state.expiry());
         environment.timers().schedule(RECHECK_INTERVAL, () -> recheck(leader));
     }
 
@@ -230,32 +224,23 @@ public final class QueueHolds implements LogHolds {
         return recorder.record(groupId);
     }
 
-    /** For health. */
-    public List<UnloadedHold> unloadedHolds(int nodeId, TopicSettings settings) {
-        unloaded.keySet().removeIf(leader -> holdMillis(leader.topicId()) == OFF);
-        return Stream.concat(
-                        unloaded.values().stream().flatMap(List::stream),
-                        compaction.idleHolds(nodeId, settings, metadata.get()).stream())
-                .toList();
+    /** The partitions that reject writes, and the holds that fill them. */
+    public Map<TopicPartition, Hold> fullPartitions() {
+        Map<TopicPartition, Hold> found = new HashMap<>();
+        full.forEach((leader, state) -> found.put(leader.partition(), state.hold()));
+        return found;
     }
 
     @Override
-    public CompactedPartition bounded(CompactedPartition partition) {
+    public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
         MetadataImage image = metadata.get();
-        TopicImage topic = image.topic(partition.log().partition().topicId()).orElse(null);
+        TopicImage topic = image.topic(log.partition().topicId()).orElse(null);
         if (topic == null || holdMillis(topic.id()) <= 0) {
-            compaction.forget(partition.log().partition());
-            return partition;
+            return List.of();
         }
         HoldPolicy policy = policyOf(topic);
         boolean awaitsGroups = policy.awaitsGroups(topic, image, environment.clock().epochMillis());
-        long end =
-                compaction
-                        .of(partition.log(), partition.committedEnd(), policy, awaitsGroups)
-                        .stream()
-                        .mapToLong(hold -> Math.max(0, hold.offset()))
-                        .reduce(partition.committedEnd(), Math::min);
-        return new CompactedPartition(partition.name(), partition.log(), partition.policy(), end);
+        return compaction.of(log, committedEnd, policy, awaitsGroups);
     }
 
     /** For the topic's producers, from any node. */
@@ -297,7 +282,6 @@ public final class QueueHolds implements LogHolds {
     /** Forgets deleted topics and ended leader epochs, and updates what the topics record. */
     public void cleanUp() {
         expiring.keySet().removeIf(leader -> !leader.isLeading());
-        unloaded.keySet().removeIf(leader -> !leader.isLeading());
         compaction.forgetDeleted(metadata.get());
         recorder.recordAll();
     }

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.partition.Hold;
-import io.kq.broker.partition.LogHolds.Expiry;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
@@ -108,7 +107,6 @@ final class RetentionHolds {
                                                 .thenCompose(
                                                         share ->
                                                                 share.hold(
-                                                                        expiry.end(),
                                                                         saves
                                                                                 ? expiry.forcedEnd()
                                                                                 : 0)))

@@ -11,7 +11,6 @@ public record ShareNotice(Kind kind, String reason) {
     public enum Kind {
         JOBS_AT_RISK,
         JOBS_UNREADABLE,
-        RETENTION_HELD,
         LOCKS_INHERITED
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.Hold;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.log.PartitionLog;
 import io.kq.log.compaction.CompactionPolicy;
@@ -34,37 +35,29 @@ final class CompactionLimit {
     /** Oldest first. Guarded by this. */
     private final Map<PartitionLog, List<Sample>> samples = new WeakHashMap<>();
 
-    CompactedPartition apply(
-            CompactedPartition partition,
-            MetadataImage image,
-            PointPins pins,
-            boolean rewriting,
-            Moment now) {
-        TopicIdPartition id = partition.log().partition();
+    Hold holdOn(
+            PartitionLog log, long committedEnd, MetadataImage image, PointPins pins, boolean rewriting, Moment now) {
+        TopicIdPartition id = log.partition();
         Optional<TierPointer> copy = image.tiers().pointer(id).filter(any -> !rewriting);
         long end =
                 Math.max(
                         copy.map(at -> pins.compactableEnd(id, at)).orElse(0L),
                         BackupSettings.compactionWait(image)
                                 .filter(any -> BackupSettings.mayOvertakeCuts(id.topicId(), image))
-                                .map(wait -> overdueEnd(partition, wait, now))
+                                .map(wait -> overdueEnd(log, committedEnd, wait, now))
                                 .orElse(0L));
+        // Like a replica that is behind, a copy that missed a tombstone would keep its key.
         boolean uploaded = end <= copy.map(TierPointer::endOffset).orElse(0L);
-        return new CompactedPartition(
-                partition.name(),
-                partition.log(),
-                uploaded ? partition.policy() : keepingTombstones(partition.policy()),
-                Math.min(end, partition.committedEnd()));
+        return new Hold(Hold.Kind.BACKUP, "", end, !uploaded);
     }
 
-    private synchronized long overdueEnd(CompactedPartition partition, Duration wait, Moment now) {
-        PartitionLog log = partition.log();
+    private synchronized long overdueEnd(PartitionLog log, long committedEnd, Duration wait, Moment now) {
         List<Sample> seen = samples.computeIfAbsent(log, any -> new ArrayList<>());
         try {
             if (seen.isEmpty()
                     || now.isAtLeast(
                             wait.dividedBy(SAMPLES_PER_WAIT), seen.get(seen.size() - 1).at())) {
-                long stable = log.transactions().lastStableOffset(partition.committedEnd());
+                long stable = log.transactions().lastStableOffset(committedEnd);
                 seen.add(new Sample(now, stable, epochBefore(stable, log)));
             }
             while (seen.size() > 1 && now.isAtLeast(wait, seen.get(1).at())) {
@@ -84,17 +77,5 @@ final class CompactionLimit {
         return offset > log.logStartOffset() && offset <= log.logEndOffset()
                 ? log.leaderEpochAt(offset - 1)
                 : -1;
-    }
-
-    /** Like a replica that is behind, a copy that missed a tombstone would keep its key. */
-    private static CompactionPolicy keepingTombstones(CompactionPolicy policy) {
-        return new CompactionPolicy(
-                policy.minDirtyRatio(),
-                policy.minLagMillis(),
-                policy.maxLagMillis(),
-                policy.deleteRetentionMillis(),
-                policy.segmentBytes(),
-                policy.segmentAgeMillis(),
-                /* hasReplicaBehind= */ true);
     }
 }

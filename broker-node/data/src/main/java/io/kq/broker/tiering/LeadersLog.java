@@ -1,5 +1,9 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.CleanupPlan;
+import io.kq.broker.partition.Holder;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
@@ -81,13 +85,9 @@ record LeadersLog(PartitionLeader leader) implements LedLog {
     }
 
     @Override
-    public long holdMillis() {
-        return leader.reads().holds().holdMillis(leader.topicId());
-    }
-
-    @Override
-    public CompletableFuture<Long> deletableEnd(LogHolds.Expiry expiry) {
-        return leader.reads().holds().deletableEnd(leader, expiry);
+    public CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+            throws ObjectStoreException {
+        return leader.reads().holds().planRetention(leader, policy, search);
     }
 
     @Override

@@ -1,5 +1,9 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.CleanupPlan;
+import io.kq.broker.partition.Holder;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.broker.partition.LogHolds;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.retention.SegmentFacts;
@@ -41,11 +45,9 @@ interface LedLog {
 
     Optional<ProducerSnapshot> producersAt(long offset);
 
-    /** As {@link LogHolds#holdMillis}. */
-    long holdMillis();
-
-    /** As {@link LogHolds#deletableEnd}. */
-    CompletableFuture<Long> deletableEnd(LogHolds.Expiry expiry);
+    /** As {@link LogHolds#planRetention}. */
+    CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+            throws ObjectStoreException;
 
     /** Deletes the records before an offset on all replicas. */
     void deleteBefore(long offset);

@@ -39,7 +39,7 @@ final class LedTier {
                         log,
                         services,
                         ownership,
-                        topic -> settings.get().enforcedRetention(topic, services.image().get()),
+                        topic -> settings.get().retention(topic),
                         lag,
                         backup);
     }

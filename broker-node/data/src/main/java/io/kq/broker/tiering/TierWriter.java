@@ -1,5 +1,6 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.CleanupHold;
 import io.kq.broker.partition.SourceHold;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
@@ -43,7 +44,6 @@ import org.slf4j.LoggerFactory;
  */
 final class TierWriter {
 
-    private static final Logger LOG = LoggerFactory.getLogger(TierWriter.class);
 
     /** Tiering may be turned off and on before the image has shown an accepted commit. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
@@ -54,7 +54,7 @@ final class TierWriter {
     private final TierServices services;
     private final StoreOwnership ownership;
     private final Function<TopicImage, RetentionPolicy> retention;
-    private final HeldRetention held = new HeldRetention();
+    private final TierRetention tierRetention;
     private final UploadLag lag;
     private final Backoff backoff;
     private final BackupUpkeep backup;
@@ -67,7 +67,6 @@ final class TierWriter {
     private volatile PurgeSweep purge;
     private SoftReference<StoredTier> cache = new SoftReference<>(null);
     private volatile @Nullable Pending pending;
-    private @Nullable Moment retainedAt;
     private @Nullable TierUpload rewrite;
 
     /** The records before it do not wait for the upload interval. */
@@ -104,6 +103,7 @@ final class TierWriter {
         this.services = services;
         this.ownership = ownership;
         this.retention = retention;
+        this.tierRetention = new TierRetention(log, services.config().retentionInterval(), this::stored);
         this.lag = lag;
         this.backoff = new Backoff("update the remote tier partition=" + log.id());
         this.audit = new CopyAudit(log, services);
@@ -161,7 +161,9 @@ final class TierWriter {
         long localStart = log.localStartOffset();
         MetadataImage image = services.image().get();
         Optional<TopicImage> topic = image.topic(log.id().topicId()).filter(image::hasTier);
-        topic.ifPresent(present -> retentionChanges.observe(retention.apply(present), now));
+        // The end of a failover's hold can delete records by mistake, as a lower limit can.
+        topic.map(one -> CleanupHold.applies(one, image) ? RetentionPolicy.keepAll() : retention.apply(one))
+                .ifPresent(policy -> retentionChanges.observe(policy, now));
         if (topic.isEmpty() || !log.isLeading() || isBackingOff(now)) {
             return;
         }
@@ -258,37 +260,12 @@ final class TierWriter {
         if (deleted > localStart) {
             log.deleteBefore(deleted);
         }
-        if (!repair.isRebuilding()
-                && !repair.isCheckDue(now)
-                && (retainedAt == null
-                        || held.isReady()
-                        || now.isAtLeast(services.config().retentionInterval(), retainedAt))) {
-            retainedAt = now;
-            RetentionPolicy policy = retention.apply(topic);
-            long unheld =
-                    SourceHold.of(log.id(), policy, services.image().get())
-                            .deletableEnd(one -> retainedFrom(one, pointer, now));
-            long start =
-                    Math.min(
-                            unheld,
-                            held.retainedFrom(log, policy, one -> retainedFrom(one, pointer, now)));
-            if (start > pointer.startOffset()) {
-                Invariant.checkOrder(
-                        start, log.highWatermark(), "retained start <= high watermark", log.id());
-                LOG.info(
-                        "Retention deletes records of a tiered topic topic={} partition={} from={}"
-                                + " to={} retentionMs={} retentionBytes={}",
-                        topic.name(),
-                        log.id().partition(),
-                        pointer.startOffset(),
-                        start,
-                        policy.retentionMillis(),
-                        policy.retentionBytes());
-                advanceStart(start, now);
-                return true;
-            }
+        if (repair.isRebuilding() || repair.isCheckDue(now)) {
+            return false;
         }
-        return false;
+        OptionalLong start = tierRetention.nextStart(topic.name(), retention.apply(topic), pointer, now);
+        start.ifPresent(offset -> advanceStart(offset, now));
+        return start.isPresent();
     }
 
     private void maintain(TopicImage topic, TierPointer pointer, long localStart, Moment now)
@@ -493,34 +470,6 @@ final class TierWriter {
     private TierKeys.Attempt attempt(TierPointer after) {
         return new TierKeys.Attempt(
                 after.sequence() + 1, log.leaderEpoch(), services.random().nextLong());
-    }
-
-    private long retainedFrom(RetentionPolicy policy, TierPointer pointer, Moment now)
-            throws ObjectStoreException {
-        if (policy.retentionMillis() < 0 && policy.retentionBytes() < 0) {
-            return pointer.startOffset();
-        }
-        long end = pointer.endOffset();
-        List<SegmentFacts> local = TierPolicy.notUploaded(log.segments(), end, log.bytesFrom(end));
-        if (pointer.isEmpty()) {
-            return TierPolicy.<RuntimeException>retainedFrom(
-                    policy,
-                    end,
-                    List.of(),
-                    page -> List.of(),
-                    local,
-                    log.highWatermark(),
-                    now.millis());
-        }
-        StoredTier stored = stored(pointer);
-        return TierPolicy.retainedFrom(
-                policy,
-                pointer.startOffset(),
-                stored.manifest(pointer).entries(),
-                stored,
-                local,
-                log.highWatermark(),
-                now.millis());
     }
 
     private boolean isUploadDue(

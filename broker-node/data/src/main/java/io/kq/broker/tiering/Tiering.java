@@ -1,5 +1,8 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.Holder;
+import io.kq.log.PartitionLog;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.CopyTarget;
 import io.kq.broker.partition.PartitionRegistry;
@@ -55,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * running, and each thread at most one request to the store. No thread starts without a store or a
  * tiered topic. Any thread; never blocks.
  */
-public final class Tiering implements TierLinks, AutoCloseable {
+public final class Tiering implements TierLinks, Holder, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Tiering.class);
 
@@ -135,6 +138,7 @@ public final class Tiering implements TierLinks, AutoCloseable {
 
     /** Begins to work on these partitions, until the result is closed. */
     public AutoCloseable start(PartitionRegistry partitions) {
+        partitions.holds().add(this);
         if (services.configured().isPresent()) {
             repeat(new CompactionReports(services, partitions)::step, CompactionReports.INTERVAL);
         }
@@ -157,19 +161,28 @@ public final class Tiering implements TierLinks, AutoCloseable {
     }
 
     /** Keeps compaction from removing records that the backup still needs. */
-    public CompactedPartition bounded(CompactedPartition partition) {
+    @Override
+    public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
+        MetadataImage image = host.metadata().image();
+        if (image.topic(log.partition().topicId()).filter(image::hasTier).isEmpty()) {
+            return List.of();
+        }
+        LedTier tier = led.get(log.partition());
+        boolean rewriting = tier != null && tier.isRewriting();
+        return List.of(compaction.holdOn(log, committedEnd, image, pins, rewriting, Moment.of(host.clock())));
+    }
+
+    private final FormerCompactionLimit former = new FormerCompactionLimit();
+
+    /** The backup's former way to limit compaction, for the simulations to compare. */
+    public CompactedPartition formerlyBounded(CompactedPartition partition) {
         MetadataImage image = host.metadata().image();
         TopicIdPartition id = partition.log().partition();
         if (image.topic(id.topicId()).filter(image::hasTier).isEmpty()) {
             return partition;
         }
         LedTier tier = led.get(id);
-        return compaction.apply(
-                partition,
-                image,
-                pins,
-                tier != null && tier.isRewriting(),
-                Moment.of(host.clock()));
+        return former.apply(partition, image, pins, tier != null && tier.isRewriting(), Moment.of(host.clock()));
     }
 
     /** For each led partition whose copy cannot be restored in full: why. */

@@ -12,7 +12,7 @@ class ForcedDeletionTest {
 
     private long end(long forcedEnd, long heldFrom, long minute) {
         return deletion.deletableEnd(
-                new LogHolds.Expiry(100, forcedEnd, 0),
+                new Expiry(100, forcedEnd, 0),
                 heldFrom,
                 Duration.ofMinutes(minute).toNanos());
     }

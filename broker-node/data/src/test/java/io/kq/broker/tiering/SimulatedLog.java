@@ -1,5 +1,10 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.CleanupPlan;
+import io.kq.broker.partition.Holder;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.role.TierMatch;
@@ -150,13 +155,9 @@ final class SimulatedLog implements LedLog {
     }
 
     @Override
-    public long holdMillis() {
-        return LogHolds.OFF;
-    }
-
-    @Override
-    public CompletableFuture<Long> deletableEnd(LogHolds.Expiry expiry) {
-        return CompletableFuture.completedFuture(expiry.end());
+    public CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+            throws ObjectStoreException {
+        return completedFuture(new CleanupPlan(0, search.retainedFrom(policy), List.of()));
     }
 
     @Override

@@ -81,7 +81,7 @@ final class LocalShares implements ShareNode, AutoCloseable {
                         new RoutedDirectory(host, router),
                         host.metadata()::image,
                         host::holdMillis);
-        host.partitions().holdWith(holds);
+        host.partitions().holds().add(holds);
         partitions.passUnsentTo(router::returnUnsent);
     }
 

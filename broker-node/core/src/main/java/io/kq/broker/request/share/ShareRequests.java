@@ -1,5 +1,8 @@
 package io.kq.broker.request.share;
 
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
+import io.kq.protocol.TopicPartition;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -23,7 +26,6 @@ import io.kq.broker.share.ShareBacklog;
 import io.kq.broker.share.ShareDescription;
 import io.kq.broker.share.SharePartition;
 import io.kq.broker.share.ShareReport;
-import io.kq.broker.share.UnloadedHold;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
@@ -406,8 +408,14 @@ public final class ShareRequests implements AutoCloseable {
         return local.observed().complete(local.partitions().reports());
     }
 
-    public List<UnloadedHold> unloadedHolds() {
-        return local.holds().unloadedHolds(host.nodeId(), host.partitions().topicSettings());
+    /** Of every holder, in the partitions that this node leads. */
+    public List<HoldStatus> holds() {
+        return host.partitions().holds().status();
+    }
+
+    /** {@link QueueHolds#fullPartitions} */
+    public Map<TopicPartition, Hold> fullPartitions() {
+        return local.holds().fullPartitions();
     }
 
     /** {@link ShareRouter#oldestStateCall} */

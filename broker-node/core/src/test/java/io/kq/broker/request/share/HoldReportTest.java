@@ -1,5 +1,6 @@
 package io.kq.broker.request.share;
 
+import io.kq.log.retention.RetentionPolicy;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +9,6 @@ import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.QueueHolds;
 import io.kq.broker.share.ShareNotice;
-import io.kq.broker.share.UnloadedHold;
 import io.kq.broker.statelog.StateLog;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.record.FeatureLevel;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Health learns of the holds of groups that have no workers. */
+/** A leader knows who holds its records, also if that group has no workers. */
 class HoldReportTest {
 
     private static final String GROUP = "workers";
@@ -48,7 +48,7 @@ class HoldReportTest {
         metadata.metadataVersion(FeatureLevel.METADATA_0_5);
         jobs =
                 new TopicIdPartition(
-                        metadata.topic("jobs", Map.of("cleanup.policy", "compact,delete"), 1), 0);
+                        metadata.topic("jobs", Map.of("cleanup.policy", "compact,delete", "segment.bytes", "4096"), 1), 0);
         metadata.groupConfig(GROUP, "share.delivery.delay.ms", "0");
         metadata.groupConfig(GROUP, "share.auto.offset.reset", "earliest");
         node = new LoneShareNode(directory, metadata, starts, QueueHolds.DEFAULT_MILLIS);
@@ -63,28 +63,17 @@ class HoldReportTest {
     void anUnclaimedJobIsReportedWhileItHolds() {
         produce(1, now + 3_600_000);
         assertThat(expireBefore(1)).isZero();
-        assertThat(node.shares.unloadedHolds()).map(UnloadedHold::groupId).containsExactly("");
+        assertThat(holders()).containsExactly("");
 
         expireBefore(0);
-        assertThat(node.shares.unloadedHolds()).isEmpty();
-    }
-
-    @Test
-    void aLongBacklogThatHoldsCompactionIsReported() {
-        starts.put(jobs, new ShareStart(1, 0));
-        produce(1, now);
-        assertThat(notices()).isEmpty();
-
-        produce(10_000, now);
-        assertThat(notices())
-                .map(ShareNotice::kind)
-                .containsExactly(ShareNotice.Kind.RETENTION_HELD);
+        assertThat(holders()).isEmpty();
     }
 
     @Test
     void aGroupThatHasNeverFetchedIsReportedWhileItHoldsCompaction() {
         starts.put(jobs, new ShareStart(1, ShareStart.BY_CONFIG));
-        produce(1, now);
+        produce(100, now);
+        produce(100, now);
         Eventually.eventually(
                 "the hold is reported", () -> holdersOfCompaction().equals(List.of(GROUP)));
 
@@ -106,13 +95,17 @@ class HoldReportTest {
 
         assertThat(expireBefore("plain", 1)).isEqualTo(1);
         assertThat(expireBefore("jobs", 1)).isZero();
-        assertThat(node.shares.unloadedHolds()).map(UnloadedHold::groupId).containsExactly(GROUP);
+        assertThat(holders()).containsExactly(GROUP);
         assertThat(node.shares.recordHolds(GROUP)).isCompletedExceptionally();
     }
 
     private List<String> holdersOfCompaction() {
         assertThat(node.registry.compacted()).isNotEmpty();
-        return node.shares.unloadedHolds().stream().map(UnloadedHold::groupId).toList();
+        return holders();
+    }
+
+    private List<String> holders() {
+        return node.shares.holds().stream().map(status -> status.hold().name()).toList();
     }
 
     private long expireBefore(long offset) {
@@ -121,15 +114,8 @@ class HoldReportTest {
 
     private long expireBefore(String topic, long offset) {
         PartitionLeader leader = node.leader(topic);
-        return leader.reads()
-                .holds()
-                .deletableEnd(leader, new LogHolds.Expiry(offset, 0, 0))
-                .join();
-    }
-
-    private List<ShareNotice> notices() {
-        node.shares.describe(GROUP, Set.of(jobs)).join();
-        return node.shares.reports().get(0).notices();
+        RetentionPolicy policy = new RetentionPolicy(1, -1);
+        return leader.reads().holds().planRetention(leader, policy, asked -> asked.equals(policy) ? offset : 0).join().end();
     }
 
     private void produce(int count, long deliverAt) {

@@ -1,5 +1,6 @@
 package io.kq.broker.request.share;
 
+import io.kq.broker.share.QueueHolds;
 import static io.kq.runtime.Eventually.eventually;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +48,7 @@ final class LoneShareNode implements AutoCloseable {
 
     LoneShareNode(
             Path directory, HandMadeMetadata metadata, Map<TopicIdPartition, ShareStart> starts) {
-        this(directory, metadata, starts, LogHolds.OFF);
+        this(directory, metadata, starts, QueueHolds.OFF);
     }
 
     LoneShareNode(

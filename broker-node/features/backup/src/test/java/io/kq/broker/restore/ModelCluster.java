@@ -105,7 +105,7 @@ final class ModelCluster implements AutoCloseable {
                         node,
                         new ShareStart(1, 0),
                         bug == BackupBug.RETENTION_IGNORES_JOBS
-                                ? LogHolds.OFF
+                                ? QueueHolds.OFF
                                 : QueueHolds.DEFAULT_MILLIS,
                         hasDeadLetters ? Optional.of(new JobOracle(jobs)) : Optional.empty());
         this.backup = new SimulatedBackup(node, queue, bug, this::onCut);

@@ -103,7 +103,7 @@ final class SimulatedQueue implements QueueHolds.Directory {
                                 budget(Store.SHARE_PARTITIONS),
                                 disk,
                                 disk));
-        node.registry.holdWith(
+        node.registry.holds().add(
                 new QueueHolds(partitions, this, node.metadata::image, () -> holdMillis));
     }
 

@@ -3,6 +3,7 @@ package io.kq.mirror.control;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.kq.broker.partition.CleanupHold;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.request.group.PartitionOffset;
 import io.kq.metadata.decision.AlterMemberships;
@@ -171,11 +172,10 @@ record Facts(SimulatedCluster cluster) {
 
     /** The age at which the brokers delete a topic's records now. */
     long deletesAfterMillis(String topic) {
-        long millis =
-                TopicSettings.BUILT_IN
-                        .enforcedRetention(cluster.topic(topic), cluster.image())
-                        .retentionMillis();
-        return millis < 0 ? Long.MAX_VALUE : millis;
+        long millis = TopicSettings.BUILT_IN.retention(cluster.topic(topic)).retentionMillis();
+        return millis < 0 || CleanupHold.applies(cluster.topic(topic), cluster.image())
+                ? Long.MAX_VALUE
+                : millis;
     }
 
     String schema(int id) {

@@ -3,6 +3,7 @@ package io.kq.mirror.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.kq.broker.partition.MirrorHolds;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.mirror.source.AccessSettings;
@@ -248,7 +249,7 @@ class MirrorRulesTest {
         mirror.fetchAll();
 
         assertThat(
-                        TopicSettings.compactableEnd(
+                        MirrorHolds.compactableEnd(
                                 new TopicIdPartition(west.topic("output").id(), 0), west.image()))
                 .isOne();
         mirror.sync();

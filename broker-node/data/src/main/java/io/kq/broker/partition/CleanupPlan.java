@@ -1,0 +1,58 @@
+package io.kq.broker.partition;
+
+import java.util.Comparator;
+import io.kq.runtime.Invariant;
+import java.util.List;
+import java.util.Optional;
+import io.kq.log.retention.SegmentFacts;
+
+/**
+ * How far retention or compaction may go in one partition, and who stops it there. Pure.
+ *
+ * @param start the records before it are gone already
+ * @param policyEnd how far the topic's configs alone would go
+ */
+public record CleanupPlan(long start, long policyEnd, List<Hold> holds) {
+
+    public CleanupPlan {
+        holds = List.copyOf(holds);
+    }
+
+    /** No record from this offset on may be removed. */
+    public long end() {
+        return Math.max(start, limit().map(Hold::offset).orElse(policyEnd));
+    }
+
+    /** The hold that ends the plan; empty if the policy does. */
+    public Optional<Hold> limit() {
+        return holds.stream().filter(this::keepsRecords).min(Comparator.comparingLong(Hold::offset));
+    }
+
+    /** Whether the hold keeps records that the policy would remove. */
+    public boolean keepsRecords(Hold hold) {
+        return Math.max(start, hold.offset()) < policyEnd;
+    }
+
+    public boolean keepsTombstones() {
+        return holds.stream().anyMatch(Hold::keepsTombstones);
+    }
+
+    /** The bytes that would be freed if this were the only hold, and it ended. */
+    public long bytesKeptBy(Hold hold, List<SegmentFacts> segments) {
+        long from = Math.max(start, hold.offset());
+        return segments.stream()
+                .filter(segment -> from < segment.endOffset() && segment.endOffset() <= policyEnd)
+                .mapToLong(SegmentFacts::sizeBytes)
+                .sum();
+    }
+
+    /** Asserts that removing the records before an offset passes neither the policy nor a hold. */
+    public void checkAllows(long offset, Object partition) {
+        if (offset > start) {
+            Invariant.checkOrder(offset, policyEnd, "removed end <= policy's end", partition);
+            for (Hold hold : holds) {
+                Invariant.checkOrder(offset, hold.offset(), "removed end <= held offset", partition);
+            }
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.kq.broker.partition;
+
+import java.util.List;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.log.PartitionLog;
+import java.util.function.Supplier;
+
+/**
+ * Keeps tombstones and markers while a replica is out of sync. One that misses a marker cannot end
+ * its transaction, and one that misses a tombstone keeps the key. Never blocks.
+ */
+record ReplicaHolds(Supplier<MetadataImage> metadata) implements Holder {
+
+    @Override
+    public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
+        return metadata.get().partition(log.partition()).stream()
+                .flatMap(at -> at.replicas().stream().filter(id -> !at.isr().contains(id)))
+                .map(id -> new Hold(Hold.Kind.REPLICA, id.toString(), Hold.NO_RECORD, true))
+                .toList();
+    }
+}
