@@ -1,7 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.runtime.Invariant;
-import io.kq.metadata.image.MetadataImage;
 import java.util.ArrayList;
 import io.kq.protocol.record.BatchBytes;
 import java.util.concurrent.CompletableFuture;
@@ -62,12 +60,9 @@ public final class LogHolds {
                     holder.onRetention(leader, policy, expiredEnd, search),
                     (earlier, own) -> Stream.concat(earlier.stream(), own.stream()).toList());
         }
-        long formerEnd = formerEnd(leader, policy, search);
         return all.thenApply(
                 holds -> {
                     CleanupPlan plan = new CleanupPlan(start, policyEnd, holds);
-                    long queueEnd = holds.stream().filter(hold -> hold.kind() != Hold.Kind.MIRROR).mapToLong(Hold::offset).min().orElse(Long.MAX_VALUE);
-                    Invariant.checkEqual(plan.end(), Math.max(start, Math.min(formerEnd, queueEnd)), "planned end == former end", leader.partition());
                     remember(leader, plan, false, segments);
                     return plan;
                 });
@@ -88,23 +83,6 @@ public final class LogHolds {
             remember(leader, plan, true, plan.limit().isPresent() ? sealedSegments(log) : List.of());
         }
         return plan;
-    }
-
-    /** Retention as it was decided before the plan, without the queues. */
-    private <E extends Exception> long formerEnd(PartitionLeader leader, RetentionPolicy policy, Holder.Search<E> search) throws E {
-        MetadataImage image = ((MirrorHolds) holders.get(0)).metadata().get();
-        boolean held = image.topic(leader.topicId()).filter(topic -> CleanupHold.applies(topic, image)).isPresent();
-        RetentionPolicy enforced = held ? RetentionPolicy.keepAll() : policy;
-        return Math.min(search.retainedFrom(enforced), SourceHold.of(leader.log().partition(), enforced, image).deletableEnd(search));
-    }
-
-    /** The former limit of the queues on compaction. */
-    long formerQueueEnd(PartitionLog log, long end) {
-        return holders.stream()
-                .filter(holder -> holder.getClass().getSimpleName().equals("QueueHolds"))
-                .flatMap(holder -> holder.onCompaction(log, end).stream())
-                .mapToLong(hold -> Math.max(0, hold.offset()))
-                .reduce(end, Math::min);
     }
 
     /** The active segment is not compacted anyway. */

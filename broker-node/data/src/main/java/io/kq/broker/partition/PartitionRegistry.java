@@ -1,7 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.metadata.image.PartitionImage;
-import static java.util.Objects.requireNonNull;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
@@ -313,19 +311,6 @@ public final class PartitionRegistry implements AutoCloseable {
         return hosted.entrySet().stream()
                 .flatMap(one -> compacted(one.getKey(), one.getValue()).stream())
                 .toList();
-    }
-
-    /** A partition as it was limited before the plan, without the backup. */
-    public CompactedPartition formerlyCompacted(CompactedPartition planned) {
-        TopicIdPartition id = planned.log().partition();
-        PartitionImage partition = applied.partition(id).orElseThrow();
-        CompactionPolicy policy = applied.topic(id.topicId()).flatMap(defaults::compaction).orElseThrow();
-        long end = Math.min(MirrorHolds.compactableEnd(id, applied), requireNonNull(hosted.get(id)).state().watermark().offset());
-        return new CompactedPartition(
-                planned.name(),
-                planned.log(),
-                partition.isr().containsAll(partition.replicas()) ? policy : policy.keepingTombstones(),
-                holds.formerQueueEnd(planned.log(), end));
     }
 
     private Optional<CompactedPartition> compacted(TopicIdPartition id, HostedPartition here) {

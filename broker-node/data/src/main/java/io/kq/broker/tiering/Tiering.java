@@ -172,19 +172,6 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
         return List.of(compaction.holdOn(log, committedEnd, image, pins, rewriting, Moment.of(host.clock())));
     }
 
-    private final FormerCompactionLimit former = new FormerCompactionLimit();
-
-    /** The backup's former way to limit compaction, for the simulations to compare. */
-    public CompactedPartition formerlyBounded(CompactedPartition partition) {
-        MetadataImage image = host.metadata().image();
-        TopicIdPartition id = partition.log().partition();
-        if (image.topic(id.topicId()).filter(image::hasTier).isEmpty()) {
-            return partition;
-        }
-        LedTier tier = led.get(id);
-        return former.apply(partition, image, pins, tier != null && tier.isRewriting(), Moment.of(host.clock()));
-    }
-
     /** For each led partition whose copy cannot be restored in full: why. */
     public List<String> copyProblems() {
         return led.values().stream().flatMap(tier -> tier.writer().copyProblem().stream()).toList();

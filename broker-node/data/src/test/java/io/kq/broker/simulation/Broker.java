@@ -85,7 +85,7 @@ final class Broker {
     private final Cluster cluster;
     private final CrashVolume volume;
     private final LogStore store;
-    final Tiering tiering;
+    private final Tiering tiering;
     private final RemoteLogs remote;
     private final RequestHeap heap = new RequestHeap(256 << 20);
     private final Executor replicaReads;

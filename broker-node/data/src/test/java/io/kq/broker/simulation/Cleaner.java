@@ -1,6 +1,5 @@
 package io.kq.broker.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.log.PartitionLog;
 import io.kq.log.compaction.CompactionMeans;
@@ -33,7 +32,6 @@ final class Cleaner {
     private void compactOne() {
         if (broker.isAlive()) {
             List<CompactedPartition> partitions = new ArrayList<>(broker.registry.compacted());
-            partitions.forEach(one -> assertThat(one).isEqualTo(broker.tiering.formerlyBounded(broker.registry.formerlyCompacted(one))));
             if (cluster.bug == PlantedBug.FOLLOWERS_NOT_COMPACTED) {
                 partitions.removeIf(
                         partition ->

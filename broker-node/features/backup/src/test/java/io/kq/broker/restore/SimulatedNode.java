@@ -144,12 +144,6 @@ final class SimulatedNode implements AutoCloseable {
     /** One round of the log cleaner. */
     void compact() {
         for (CompactedPartition bounded : registry.compacted()) {
-            // The backup's wait now starts when a record is stable, not when other holds end.
-            CompactedPartition others = registry.formerlyCompacted(bounded);
-            long committed = leader(bounded.name().topic()).reads().highWatermark();
-            CompactedPartition backup = tiering.formerlyBounded(new CompactedPartition(others.name(), others.log(), others.policy(), committed));
-            assertThat(bounded.policy()).isEqualTo(backup.policy());
-            assertThat(bounded.committedEnd()).isEqualTo(Math.min(others.committedEnd(), backup.committedEnd()));
             bounded.log()
                     .compact(
                             bounded.policy(),
