@@ -9,6 +9,7 @@ import { count, perSecond, plural, short } from "../format.js";
 import { History } from "../history.js";
 import { ROWS, paged } from "../table.js";
 import { action, header, refusal } from "../ui.js";
+import { holdSection } from "./topic-holds.js";
 import { tierSection } from "./topic-tiers.js";
 import { trouble } from "./topics.js";
 
@@ -60,7 +61,8 @@ export default function topic(app, name) {
   const paging = { page: 0 };
   const offsets = (position) => `${own}/offsets?position=${position}&firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
   const tiers = () => `${own}/tiers?firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
-  const calls = () => [own, offsets("earliest"), offsets("latest"), `${own}/configs`, `history/${own}`, tiers()];
+  const holds = () => `${own}/holds?firstPartition=${paging.page * ROWS}&partitionCount=${ROWS}`;
+  const calls = () => [own, offsets("earliest"), offsets("latest"), `${own}/configs`, `history/${own}`, tiers(), holds()];
   const history = new History();
   const configSorting = { by: "Name" };
   let all = false;
@@ -158,6 +160,7 @@ export default function topic(app, name) {
           h("p", { class: "lead" }, plural(partitions.length, "partition"), " ", trouble(summary(partitions))),
           map(partitions),
           legend(partitions),
+          holdSection(app.body(holds())?.holds ?? []),
           tierSection(app.body(tiers())?.partitions ?? []),
           h("section", { class: "card" },
             h("h2", {}, "Records produced"),

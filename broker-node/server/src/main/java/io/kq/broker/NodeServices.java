@@ -148,6 +148,7 @@ record NodeServices(
                         .plus(NodeQueues.feature(node, groups, shares, logOperations, stop))
                         .plus(tiering.feature(metadata, storage, partitions))
                         .plus(NodeIntegrity.start(node, storage.store(), partitions, stop))
+                        .plus(NodeHolds.feature(node, storage, partitions.holds()))
                         .plus(historyFeature(history))
                         .plus(Feature.start(wanted, host(requests, tiering, history, access)));
         LocalHealth health = localHealth(census, balancer, features);
@@ -294,7 +295,8 @@ record NodeServices(
                 requests.admin().cluster(),
                 requests.log().producers(),
                 new Forwarder(nodeId, node.channels()),
-                tiered);
+                tiered,
+                partitions.holds());
     }
 
     private LocalHealth localHealth(

@@ -1,5 +1,6 @@
 package io.kq.cli.topics;
 
+import java.util.function.Function;
 import io.kq.cli.shell.PartitionMinIsr;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Terminal;
@@ -19,23 +20,26 @@ final class DescribedTopics {
 
     private DescribedTopics() {}
 
-    static void print(Session session, Stream<TopicDescription> topics, DescribeFilter filter) {
+    static void print(Session session, Stream<TopicDescription> topics, DescribeFilter filter, boolean named) {
         Terminal terminal = session.terminal();
         PartitionMinIsr minIsr = new PartitionMinIsr(session);
+        // The filters are for outages, in which a leader's timeout would slow down the command.
+        Function<TopicDescription, TopicHolds> holds =
+                topic -> filter.isUsed() ? TopicHolds.NONE : TopicHolds.of(session, topic, named);
         Stream<TopicDescription> shown =
                 topics.filter(filter::accepts).map(t -> filtered(t, filter, minIsr));
         switch (session.format()) {
             case JSON, JSONL ->
                     TopicJson.describe(
                             session,
-                            shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()));
+                            shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()), holds);
             case NAME -> shown.forEach(topic -> terminal.println(topic.name()));
             case TABLE ->
                     shown.forEach(
                             session.isKafkaTool()
                                     ? new KafkaDescription(session, filter)::print
-                                    : topic -> print(session, topic, filter, false));
-            case WIDE -> shown.forEach(topic -> print(session, topic, filter, true));
+                                    : topic -> print(session, topic, filter, holds.apply(topic), false));
+            case WIDE -> shown.forEach(topic -> print(session, topic, filter, holds.apply(topic), true));
         }
     }
 
@@ -46,7 +50,7 @@ final class DescribedTopics {
     }
 
     private static void print(
-            Session session, TopicDescription topic, DescribeFilter filter, boolean wide) {
+            Session session, TopicDescription topic, DescribeFilter filter, TopicHolds holds, boolean wide) {
         Terminal terminal = session.terminal();
         if (!filter.ofPartitions()) {
             terminal.println(topicLine(topic, wide));
@@ -56,7 +60,7 @@ final class DescribedTopics {
             for (PartitionDescription partition : topic.partitions()) {
                 terminal.println(
                         partitionLine(topic, partition, wide)
-                                + tiers.fields(partition.index(), wide));
+                                + tiers.fields(partition.index(), wide) + holds.fields(partition.index()));
             }
         }
     }

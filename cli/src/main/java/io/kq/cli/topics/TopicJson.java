@@ -1,5 +1,6 @@
 package io.kq.cli.topics;
 
+import java.util.function.Function;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
@@ -22,19 +23,19 @@ final class TopicJson {
         session.printJson("topics", topics, TopicJson::write);
     }
 
-    /** The same with their tiers. */
-    static void describe(Session session, Stream<TopicDescription> topics) {
+    /** The same with their tiers and holds. */
+    static void describe(Session session, Stream<TopicDescription> topics, Function<TopicDescription, TopicHolds> holds) {
         session.printJson(
                 "topics",
                 topics,
-                (json, topic) -> write(json, topic, TopicTiers.of(session, topic)));
+                (json, topic) -> write(json, topic, TopicTiers.of(session, topic), holds.apply(topic)));
     }
 
     static void write(JsonText json, TopicDescription topic) {
-        write(json, topic, TopicTiers.NONE);
+        write(json, topic, TopicTiers.NONE, TopicHolds.NONE);
     }
 
-    private static void write(JsonText json, TopicDescription topic, TopicTiers tiers) {
+    private static void write(JsonText json, TopicDescription topic, TopicTiers tiers, TopicHolds holds) {
         json.beginObject();
         json.name("name").value(topic.name());
         json.name("topicId").value(topic.topicId().toString());
@@ -43,11 +44,11 @@ final class TopicJson {
         json.name("internal").value(topic.internal());
         json.time("createdAt", topic.createdAtMillis());
         json.name("configs").strings(topic.configs());
-        json.name("partitions").array(topic.partitions(), p -> write(json, p, tiers));
+        json.name("partitions").array(topic.partitions(), p -> write(json, p, tiers, holds));
         json.endObject();
     }
 
-    private static void write(JsonText json, PartitionDescription partition, TopicTiers tiers) {
+    private static void write(JsonText json, PartitionDescription partition, TopicTiers tiers, TopicHolds holds) {
         json.beginObject();
         json.name("partition").value(partition.index());
         json.name("leader").value(partition.leader());
@@ -60,6 +61,7 @@ final class TopicJson {
         json.name("adding").numbers(partition.adding());
         json.name("removing").numbers(partition.removing());
         tiers.write(json, partition.index());
+        holds.write(json, partition.index());
         json.endObject();
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.client;
 
+import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.AclsCreated;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ConfigDescription;
@@ -432,6 +433,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<List<TierDescription>> describeTiers(String topic) {
         return replicas.tiers(topic);
+    }
+
+    @Override
+    public CompletableFuture<List<HoldDescription>> describeHolds(String topic) {
+        return replicas.holds(topic);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.kq.client;
 
+import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.RestorePoint;
 import io.kq.client.admin.TierDescription;
 import io.kq.client.admin.TierOffset;
@@ -28,6 +29,14 @@ public interface TierAdmin {
      */
     default CompletableFuture<Map<TopicPartition, Long>> listTierOffsets(
             Set<TopicPartition> partitions, TierOffset offset) {
+        return unsupported();
+    }
+
+    /**
+     * Who keeps a topic's records beyond their retention or compaction, by partition. Needs kq
+     * 0.6.0. Fails with TOPIC_NOT_FOUND.
+     */
+    default CompletableFuture<List<HoldDescription>> describeHolds(String topic) {
         return unsupported();
     }
 

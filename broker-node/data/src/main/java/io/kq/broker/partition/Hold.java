@@ -1,5 +1,7 @@
 package io.kq.broker.partition;
 
+import java.util.Locale;
+
 /**
  * One holder's claim on the records of a partition.
  *
@@ -28,7 +30,12 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         /** A replica that is out of sync. */
         REPLICA,
         /** Whoever the next check finds. These records are newer than the last one. */
-        UNCHECKED
+        UNCHECKED;
+
+        /** The public name, such as {@code share_group}. */
+        public String code() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     public Hold(Kind kind, String name, long offset) {

@@ -1,5 +1,8 @@
 package io.kq.client.rpc;
 
+import io.kq.v1.DescribeHoldsRequest;
+import io.kq.v1.PartitionHold;
+import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TierDescription;
@@ -90,6 +93,32 @@ public final class ReplicaCalls {
                                 ? ""
                                 : Integer.toString(page.getNextPartition()),
                 page -> page.getPartitionsList().stream().map(one -> tier(topic, one)));
+    }
+
+    /** See {@code KqAdmin.describeHolds}. */
+    public CompletableFuture<List<HoldDescription>> holds(String topic) {
+        return Pages.all(
+                token ->
+                        calls.call(
+                                ReplicaServiceGrpc.getDescribeHoldsMethod(),
+                                DescribeHoldsRequest.newBuilder()
+                                        .setTopic(topic)
+                                        .setFirstPartition(token.isEmpty() ? 0 : Integer.parseInt(token))
+                                        .setPartitionCount(Pages.SIZE)
+                                        .build()),
+                page -> page.getNextPartition() == 0 ? "" : Integer.toString(page.getNextPartition()),
+                page -> page.getHoldsList().stream().map(one -> hold(topic, one)));
+    }
+
+    private static HoldDescription hold(String topic, PartitionHold one) {
+        return new HoldDescription(
+                new TopicPartition(topic, one.getPartition()),
+                one.getKind(),
+                one.getName(),
+                one.hasOffset() ? OptionalLong.of(one.getOffset()) : OptionalLong.empty(),
+                one.getCompaction(),
+                one.getBytes(),
+                one.getRelease());
     }
 
     private static TierDescription tier(String topic, PartitionTier one) {

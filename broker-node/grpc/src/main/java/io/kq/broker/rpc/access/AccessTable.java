@@ -37,6 +37,7 @@ import static io.kq.broker.request.Operation.PRODUCE;
 import static io.kq.broker.request.Operation.REMOVE_MEMBERS;
 import static io.kq.broker.request.Operation.SEND_TRANSACTION_OFFSETS;
 
+import io.kq.v1.DescribeHoldsRequest;
 import io.grpc.MethodDescriptor;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.Resource;
@@ -132,6 +133,7 @@ final class AccessTable {
                 ReplicaServiceGrpc.getDescribeTiersMethod(),
                 DESCRIBE_TOPICS,
                 DescribeTiersRequest::getTopic);
+        topic(ReplicaServiceGrpc.getDescribeHoldsMethod(), DESCRIBE_TOPICS, DescribeHoldsRequest::getTopic);
         cluster(ReplicaServiceGrpc.getListReplicasMethod(), DESCRIBE_CLUSTER);
 
         cluster(LogServiceGrpc.getWriteAbortMarkerMethod(), ALTER_CLUSTER);

@@ -1,5 +1,10 @@
 package io.kq.broker.rpc.admin;
 
+import io.kq.v1.DescribeHoldsRequest;
+import io.kq.v1.DescribeHoldsResponse;
+import java.util.function.BiFunction;
+import io.kq.broker.partition.LogHolds;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.grpc.MethodDescriptor;
@@ -41,6 +46,7 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
     private final Producers producers;
     private final Forwarder forwarder;
     private final Optional<TieredStorage> tiered;
+    private final LogHolds holds;
 
     public ReplicaService(
             int nodeId,
@@ -48,7 +54,9 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
             ClusterAdmin cluster,
             Producers producers,
             Forwarder forwarder,
-            Optional<TieredStorage> tiered) {
+            Optional<TieredStorage> tiered,
+ LogHolds holds) {
+ this.holds = holds;
         this.tiered = tiered;
         this.nodeId = nodeId;
         this.metadata = metadata;
@@ -75,31 +83,40 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
         Answers.unary(observer, () -> tiers(Access.current().context(), request), page -> page);
     }
 
-    /** A leader that does not respond leaves out only its own part. */
-    private CompletableFuture<DescribeTiersResponse> tiers(
-            RequestContext context, DescribeTiersRequest request) {
-        TierPages page = TierPages.of(request, metadata.image());
+    @Override
+    public void describeHolds(DescribeHoldsRequest request, StreamObserver<DescribeHoldsResponse> observer) {
+        Answers.unary(observer, () -> holds(Access.current().context(), request), page -> page);
+    }
+
+    private CompletableFuture<DescribeTiersResponse> tiers(RequestContext context, DescribeTiersRequest request) {
+        TierPages pages = TierPages.of(request, metadata.image());
+        return askLeaders(context, pages.page(), ReplicaServiceGrpc.getDescribeTiersMethod(), request,
+                        (leader, failure) -> DescribeTiersResponse.getDefaultInstance())
+                .thenApply(others -> pages.response(pages.own(tiered), others));
+    }
+
+    private CompletableFuture<DescribeHoldsResponse> holds(RequestContext context, DescribeHoldsRequest request) {
+        PartitionPage page =
+                PartitionPage.of(request.getTopic(), request.getFirstPartition(), request.getPartitionCount(), metadata.image());
+        HoldPages pages = new HoldPages(page, context);
+        return askLeaders(context, page, ReplicaServiceGrpc.getDescribeHoldsMethod(), request, pages::unreported)
+                .thenApply(others -> pages.response(holds.status(), others));
+    }
+
+    /** A leader that does not respond affects only its own part, which the fallback replaces. */
+    private <Q, A> CompletableFuture<List<A>> askLeaders(
+            RequestContext context, PartitionPage page, MethodDescriptor<Q, A> method, Q request, BiFunction<Integer, Throwable, A> fallback) {
         Duration timeout = context.timeLeft(FORWARD_TIMEOUT).dividedBy(2);
-        var method = ReplicaServiceGrpc.getDescribeTiersMethod();
-        List<CompletableFuture<DescribeTiersResponse>> others =
+        List<CompletableFuture<A>> others =
                 page.leaders().stream()
                         .filter(leader -> leader != nodeId && !context.isForwarded())
-                        .flatMap(
-                                leader ->
-                                        forwarder
-                                                .send(leader, method, request, timeout, context)
-                                                .stream())
-                        .map(
-                                call ->
-                                        call.exceptionally(
-                                                e -> DescribeTiersResponse.getDefaultInstance()))
+                        .map(leader ->
+                                forwarder.send(leader, method, request, timeout, context)
+                                        .orElseGet(() -> failedFuture(unreachable(leader)))
+                                        .exceptionally(failure -> fallback.apply(leader, failure)))
                         .toList();
         return CompletableFuture.allOf(others.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                page.response(
-                                        page.own(tiered),
-                                        others.stream().map(CompletableFuture::join).toList()));
+                .thenApply(done -> others.stream().map(CompletableFuture::join).toList());
     }
 
     private CompletableFuture<ListReplicasResponse> replicas(
@@ -147,10 +164,10 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
         }
         return forwarder
                 .send(brokerId, method, request, context.timeLeft(FORWARD_TIMEOUT), context)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.UNREACHABLE,
-                                        "broker " + brokerId + " is unreachable"));
+                .orElseThrow(() -> unreachable(brokerId));
+    }
+
+    private static RejectedException unreachable(int brokerId) {
+        return new RejectedException(ErrorCode.UNREACHABLE, "broker " + brokerId + " is unreachable");
     }
 }

@@ -19,56 +19,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/**
- * The page of partitions that a DescribeTiers request selects.
- *
- * @param end exclusive
- */
-record TierPages(MetadataImage image, TopicImage topic, int first, int end) {
+/** The response to a DescribeTiers request. */
+record TierPages(MetadataImage image, PartitionPage page) {
 
     static TierPages of(DescribeTiersRequest request, MetadataImage image) {
-        TopicImage topic =
-                image.topic(request.getTopic())
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.TOPIC_NOT_FOUND,
-                                                "Topic '"
-                                                        + request.getTopic()
-                                                        + "' does not exist."));
-        if (request.getFirstPartition() < 0) {
-            throw new RejectedException(
-                    ErrorCode.INVALID_ARGUMENT,
-                    "first_partition is "
-                            + request.getFirstPartition()
-                            + ", but must be at least 0.");
-        }
-        int count = image.hasTier(topic) ? topic.partitions().size() : 0;
-        int first = Math.min(count, request.getFirstPartition());
-        int end = Math.min(count, first + PageToken.size(request.getPartitionCount()));
-        return new TierPages(image, topic, first, end);
-    }
-
-    List<Integer> leaders() {
-        return IntStream.range(first, end)
-                .mapToObj(this::leader)
-                .filter(id -> id >= 0)
-                .distinct()
-                .toList();
-    }
-
-    private int leader(int partition) {
-        return topic.partitions().get(partition).leader();
+        PartitionPage page =
+                PartitionPage.of(request.getTopic(), request.getFirstPartition(), request.getPartitionCount(), image);
+        return new TierPages(image, image.hasTier(page.topic()) ? page : new PartitionPage(page.topic(), 0, 0));
     }
 
     /** What this node knows of the partitions that it leads. */
     Map<Integer, LocalTier> own(Optional<TieredStorage> storage) {
         Map<Integer, LocalTier> own = new HashMap<>();
-        if (storage.isEmpty() || first == end) {
+        if (storage.isEmpty() || page.first() == page.end()) {
             return own;
         }
         for (TierStatus tier : storage.get().led().get()) {
-            if (tier.id().topicId().equals(topic.id())) {
+            if (tier.id().topicId().equals(page.topic().id())) {
                 own.put(
                         tier.id().partition(),
                         LocalTier.newBuilder()
@@ -88,14 +55,14 @@ record TierPages(MetadataImage image, TopicImage topic, int first, int end) {
             Map<Integer, LocalTier> own, List<DescribeTiersResponse> others) {
         Map<Integer, LocalTier> local = new HashMap<>(own);
         others.stream()
-                .flatMap(page -> page.getPartitionsList().stream())
+                .flatMap(other -> other.getPartitionsList().stream())
                 .filter(PartitionTier::hasLocal)
                 .forEach(tier -> local.put(tier.getPartition(), tier.getLocal()));
         DescribeTiersResponse.Builder response = DescribeTiersResponse.newBuilder();
-        for (int partition = first; partition < end; partition++) {
+        for (int partition = page.first(); partition < page.end(); partition++) {
             Optional<TierPointer> pointer =
                     image.tiers()
-                            .pointer(new TopicIdPartition(topic.id(), partition))
+                            .pointer(new TopicIdPartition(page.topic().id(), partition))
                             .filter(uploaded -> uploaded.sequence() > 0);
             PartitionTier.Builder tier =
                     PartitionTier.newBuilder()
@@ -105,7 +72,6 @@ record TierPages(MetadataImage image, TopicImage topic, int first, int end) {
             Optional.ofNullable(local.get(partition)).ifPresent(tier::setLocal);
             response.addPartitions(tier);
         }
-        boolean more = first < end && end < topic.partitions().size();
-        return response.setNextPartition(more ? end : 0).build();
+        return response.setNextPartition(page.next()).build();
     }
 }

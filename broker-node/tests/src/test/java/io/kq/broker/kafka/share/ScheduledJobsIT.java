@@ -211,6 +211,15 @@ class ScheduledJobsIT {
         queue.configure(ConfigResource.topic(queue.name()), "retention.ms=100");
         awaitRetention("after-undelayed");
         assertThat(offset(queue, OffsetSpec.earliest())).isZero();
+        assertThat(admin.describeHolds("undelayed").join())
+                .singleElement()
+                .satisfies(
+                        hold -> {
+                            assertThat(hold.kind() + " " + hold.name()).isEqualTo("share_group undelayed");
+                            assertThat(hold.offset()).hasValue(0);
+                            assertThat(hold.bytes()).isBetween((long) LARGE, LARGE + 200L);
+                            assertThat(hold.release()).isEqualTo("kq groups --delete-offsets --group undelayed --topic undelayed");
+                        });
 
         kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();
         eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
@@ -266,6 +275,7 @@ class ScheduledJobsIT {
         send(queue, "reminder", inMillis(3_600_000));
         admin.shareGroups().describe(name).join();
         eventually("a rejected write", () -> !isAccepted(queue));
+        eventually("the warning", () -> queue.findings().contains("jobs_fill_partition"));
         assertThat(offset(queue, OffsetSpec.earliest())).isZero();
 
         queue.configureGroup("errors.deadletterqueue.topic.name=dlq." + name);

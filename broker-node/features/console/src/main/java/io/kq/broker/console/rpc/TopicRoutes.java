@@ -1,5 +1,6 @@
 package io.kq.broker.console.rpc;
 
+import io.kq.v1.DescribeHoldsRequest;
 import static io.kq.broker.console.rpc.Route.get;
 import static io.kq.broker.console.rpc.Route.post;
 
@@ -91,6 +92,7 @@ final class TopicRoutes {
                                                         .build()))),
                 get("topics/*/offsets", TopicRoutes::offsets),
                 get("topics/*/tiers", TopicRoutes::tiers),
+                get("topics/*/holds", TopicRoutes::holds),
                 get("deleted-topics", TopicRoutes::listDeleted),
                 post("deleted-topics/restore", TopicRoutes::restore),
                 post("deleted-topics/purge", TopicRoutes::purge));
@@ -147,6 +149,17 @@ final class TopicRoutes {
                 node.ask(
                         ReplicaServiceGrpc.getDescribeTiersMethod(),
                         DescribeTiersRequest.newBuilder()
+                                .setTopic(name(call))
+                                .setFirstPartition(intParameter(call, "firstPartition"))
+                                .setPartitionCount(intParameter(call, "partitionCount"))
+                                .build()));
+    }
+
+    private static Reply holds(ApiCall call, OwnNode node) {
+        return new Reply(
+                node.ask(
+                        ReplicaServiceGrpc.getDescribeHoldsMethod(),
+                        DescribeHoldsRequest.newBuilder()
                                 .setTopic(name(call))
                                 .setFirstPartition(intParameter(call, "firstPartition"))
                                 .setPartitionCount(intParameter(call, "partitionCount"))

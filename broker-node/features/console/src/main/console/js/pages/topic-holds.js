@@ -1,0 +1,45 @@
+// @ts-check
+// Who keeps a topic's records beyond their retention or compaction.
+import { h } from "../dom.js";
+import { bytes } from "../format.js";
+
+/**
+ * A hold of DescribeHolds. Its 64-bit numbers arrive as text.
+ * @typedef {object} Hold
+ * @property {number} partition
+ * @property {string} kind
+ * @property {string} name
+ * @property {string} [offset]
+ * @property {boolean} compaction
+ * @property {string} bytes
+ * @property {string} release
+ */
+
+const COLUMNS = ["Partition", "Holder", "Stops", "From offset", "Size", "Release"];
+
+/** @param {Hold} hold */
+function row(hold) {
+  const offset = hold.offset === "-1" ? "unknown" : (hold.offset ?? "–");
+  const stops = hold.compaction ? "compaction" : "retention";
+  return h("tr", {},
+    h("th", { scope: "row" }, hold.partition),
+    h("td", {}, `${hold.kind.replaceAll("_", " ")} ${hold.name}`),
+    h("td", {}, hold.kind === "unreported" ? "–" : stops),
+    h("td", {}, offset),
+    h("td", {}, bytes(Number(hold.bytes))),
+    h("td", {}, h("code", {}, hold.release)));
+}
+
+/**
+ * The section for one page of partitions; nothing if no record is held.
+ * @param {Hold[]} holds
+ */
+export function holdSection(holds) {
+  if (!holds.length) return null;
+  return h("section", {},
+    h("h2", {}, "Held records"),
+    h("div", { class: "wide" }, h("table", {},
+      h("caption", { class: "unseen" }, "Holds by partition"),
+      h("thead", {}, h("tr", {}, COLUMNS.map((text) => h("th", { scope: "col" }, text)))),
+      h("tbody", {}, holds.map(row)))));
+}

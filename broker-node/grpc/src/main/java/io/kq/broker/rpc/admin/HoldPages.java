@@ -1,0 +1,86 @@
+package io.kq.broker.rpc.admin;
+
+import io.kq.v1.DescribeHoldsResponse;
+import io.kq.v1.PartitionHold;
+import io.kq.broker.request.Resource;
+import io.kq.broker.partition.Hold;
+import java.util.Comparator;
+import io.kq.protocol.ErrorCode;
+import io.kq.broker.partition.HoldStatus;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.broker.request.RequestContext;
+import java.util.stream.Stream;
+
+/** The response to a DescribeHolds request. */
+record HoldPages(PartitionPage page, RequestContext context) {
+
+    /** {@code others}: what the other leaders have responded, or {@link #unreported}. */
+    DescribeHoldsResponse response(List<HoldStatus> led, List<DescribeHoldsResponse> others) {
+        Stream<PartitionHold> own =
+                led.stream()
+                        .filter(status -> status.id().topicId().equals(page.topic().id()))
+                        .filter(status -> page.first() <= status.id().partition() && status.id().partition() < page.end())
+                        .map(this::toProto);
+        return DescribeHoldsResponse.newBuilder()
+                .addAllHolds(
+                        Stream.concat(own, others.stream().flatMap(other -> other.getHoldsList().stream()))
+                                .sorted(Comparator.comparingInt(PartitionHold::getPartition).thenComparingLong(PartitionHold::getOffset))
+                                .toList())
+                .setNextPartition(page.next())
+                .build();
+    }
+
+    /** Stands in for a leader's response. A node of an earlier release has nothing to tell. */
+    DescribeHoldsResponse unreported(int leader, Throwable failure) {
+        DescribeHoldsResponse.Builder response = DescribeHoldsResponse.newBuilder();
+        if (RejectionCodec.fromThrowable(failure).code() != ErrorCode.UNSUPPORTED) {
+            IntStream.range(page.first(), page.end())
+                    .filter(partition -> page.leader(partition) == leader)
+                    .forEach(partition -> response.addHoldsBuilder().setPartition(partition).setKind("unreported").setRelease("kq cluster health"));
+        }
+        return response.build();
+    }
+
+    private PartitionHold toProto(HoldStatus status) {
+        Hold hold = status.hold();
+        boolean visible =
+                switch (hold.kind()) {
+                    case SHARE_GROUP -> context.mayDescribe(Resource.group(hold.name()));
+                    case MIRROR -> context.mayDescribe(Resource.CLUSTER);
+                    default -> true;
+                };
+        PartitionHold.Builder proto =
+                PartitionHold.newBuilder()
+                        .setPartition(status.id().partition())
+                        .setKind(hold.kind().code())
+                        .setName(visible ? hold.name() : "")
+                        .setCompaction(status.compaction())
+                        .setBytes(status.bytes())
+                        .setRelease(visible ? release(hold) : "");
+        if (hold.offset() != Hold.NO_RECORD) {
+            proto.setOffset(hold.offset());
+        }
+        return proto.build();
+    }
+
+    /** The other holds end by themselves once their cause is repaired. */
+    private String release(Hold hold) {
+        String topic = option("--topic", page.topic().name());
+        return switch (hold.kind()) {
+            case SHARE_GROUP ->
+                    hold.isKnown()
+                            ? "kq groups --delete-offsets " + option("--group", hold.name()) + " " + topic
+                            : "kq cluster health";
+            case UNCLAIMED_JOBS -> "kq configs --alter " + topic + " --add-config share.retention.holders=none";
+            case MIRROR -> "kq mirror " + (page.topic().isReadOnly() ? "describe " : "resume ") + hold.name();
+            case BACKUP, REPLICA, UNCHECKED -> "kq cluster health";
+        };
+    }
+
+    /** Quoted for a shell, because a group id can have any character. */
+    private static String option(String name, String value) {
+        return value.matches("\\w[\\w.:-]*") ? name + " " + value : name + "='" + value.replace("'", "'\\''") + "'";
+    }
+}
