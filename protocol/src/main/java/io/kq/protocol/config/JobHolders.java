@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * TopicConfig#SHARE_RETENTION_HOLDERS}, so restores and mirrors copy it with the other configs.
  *
  * @param origin identifies the topic and cluster that recorded it, so that a copy can be recognized
- * @param holdMillis the hold that applied there
+ * @param holdMillis the longest hold that has applied there
  * @param groups the share groups with delays that read the topic; empty: no group has claimed its
  *     scheduled jobs
  */

@@ -26,7 +26,7 @@ public record HoldPolicy(
     static final HoldPolicy OFF = new HoldPolicy(QueueHolds.OFF, false, Optional.empty(), false);
 
     /** The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that defers to the node. */
-    private static final long AS_NODE = -2;
+    public static final long AS_NODE = -2;
 
     /** {@code setting}: the value of {@link QueueHolds#SETTING}. */
     public static HoldPolicy of(TopicImage topic, MetadataImage image, long setting) {

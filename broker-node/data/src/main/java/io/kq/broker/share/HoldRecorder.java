@@ -166,7 +166,7 @@ final class HoldRecorder {
                         ? JobHolders.RELEASED
                         : new JobHolders(
                                         HoldPolicy.origin(topic, lookup.image()),
-                                        policy.millis(),
+                                        recordedMillis(policy),
                                         holders.stream().map(Group::id).toList())
                                 .format();
         if (value.equals(HoldPolicy.storedText(topic))) {
@@ -181,5 +181,10 @@ final class HoldRecorder {
                     Optional.of(Long.toString(policy.millis())));
         }
         return changes;
+    }
+
+    /** It never falls, so that nodes with different settings do not overwrite each other for ever. */
+    private static long recordedMillis(HoldPolicy policy) {
+        return Math.max(policy.millis(), policy.stored().map(JobHolders::holdMillis).orElse(0L));
     }
 }

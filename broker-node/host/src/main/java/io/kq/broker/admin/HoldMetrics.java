@@ -9,7 +9,6 @@ import io.kq.broker.partition.HoldStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import io.kq.mirror.sync.Target;
 
 /** What each holder keeps of the partitions that this node leads. */
 public record HoldMetrics(Supplier<List<HoldStatus>> holds) implements FeatureMeters {

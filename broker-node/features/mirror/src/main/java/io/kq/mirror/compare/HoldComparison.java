@@ -45,9 +45,10 @@ final class HoldComparison {
         long here =
                 HoldPolicy.of(copy, round.target().image(), round.local().retentionHoldMillis())
                         .millis();
+        long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(source);
         long there =
                 JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(source))
-                        .map(JobHolders::holdMillis)
+                        .map(holders -> own == HoldPolicy.AS_NODE ? holders.holdMillis() : own)
                         .orElseGet(() -> unrecordedHold(source, copy.name()));
         return there > Math.max(0, here)
                 ? Optional.of(
