@@ -1,9 +1,9 @@
 package io.kq.broker;
 
-import io.kq.broker.health.HoldFindings;
 import io.kq.broker.admin.HoldMetrics;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.feature.NodeFeature;
+import io.kq.broker.health.HoldFindings;
+import io.kq.broker.partition.LogHolds;
 
 /** Shows the holds on retention and compaction in metrics and health. */
 final class NodeHolds {
@@ -14,7 +14,12 @@ final class NodeHolds {
         return NodeFeature.NONE
                 .withMeters(new HoldMetrics(holds::status))
                 .withHealth(
-                        report -> report.withFindings(
-                                HoldFindings.of(node.nodeId(), holds.status(), node.metadata().image(), storage.directories())));
+                        report ->
+                                report.withFindings(
+                                        HoldFindings.of(
+                                                node.nodeId(),
+                                                holds.status(),
+                                                node.metadata().image(),
+                                                storage.directories())));
     }
 }

@@ -65,6 +65,9 @@ final class NodeQueues {
                 .withHealth(
                         report ->
                                 report.withQueueProblems(
-                                        QueueProblem.of(shares.reports(), shares.holds(), shares.fullPartitions())));
+                                        QueueProblem.of(
+                                                shares.reports(),
+                                                shares.holds(),
+                                                shares.fullPartitions())));
     }
 }

@@ -1,6 +1,5 @@
 package io.kq.cli.topics;
 
-import java.util.function.Function;
 import io.kq.cli.shell.PartitionMinIsr;
 import io.kq.cli.shell.Session;
 import io.kq.cli.shell.Terminal;
@@ -9,6 +8,7 @@ import io.kq.client.admin.TopicDescription.PartitionDescription;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,7 +20,11 @@ final class DescribedTopics {
 
     private DescribedTopics() {}
 
-    static void print(Session session, Stream<TopicDescription> topics, DescribeFilter filter, boolean named) {
+    static void print(
+            Session session,
+            Stream<TopicDescription> topics,
+            DescribeFilter filter,
+            boolean named) {
         Terminal terminal = session.terminal();
         PartitionMinIsr minIsr = new PartitionMinIsr(session);
         // The filters are for outages, in which a leader's timeout would slow down the command.
@@ -32,14 +36,22 @@ final class DescribedTopics {
             case JSON, JSONL ->
                     TopicJson.describe(
                             session,
-                            shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()), holds);
+                            shown.filter(t -> !filter.ofPartitions() || !t.partitions().isEmpty()),
+                            holds);
             case NAME -> shown.forEach(topic -> terminal.println(topic.name()));
             case TABLE ->
                     shown.forEach(
                             session.isKafkaTool()
                                     ? new KafkaDescription(session, filter)::print
-                                    : topic -> print(session, topic, filter, holds.apply(topic), false));
-            case WIDE -> shown.forEach(topic -> print(session, topic, filter, holds.apply(topic), true));
+                                    : topic ->
+                                            print(
+                                                    session,
+                                                    topic,
+                                                    filter,
+                                                    holds.apply(topic),
+                                                    false));
+            case WIDE ->
+                    shown.forEach(topic -> print(session, topic, filter, holds.apply(topic), true));
         }
     }
 
@@ -50,7 +62,11 @@ final class DescribedTopics {
     }
 
     private static void print(
-            Session session, TopicDescription topic, DescribeFilter filter, TopicHolds holds, boolean wide) {
+            Session session,
+            TopicDescription topic,
+            DescribeFilter filter,
+            TopicHolds holds,
+            boolean wide) {
         Terminal terminal = session.terminal();
         if (!filter.ofPartitions()) {
             terminal.println(topicLine(topic, wide));
@@ -60,7 +76,8 @@ final class DescribedTopics {
             for (PartitionDescription partition : topic.partitions()) {
                 terminal.println(
                         partitionLine(topic, partition, wide)
-                                + tiers.fields(partition.index(), wide) + holds.fields(partition.index()));
+                                + tiers.fields(partition.index(), wide)
+                                + holds.fields(partition.index()));
             }
         }
     }

@@ -2,15 +2,15 @@ package io.kq.cli.topics;
 
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
-import io.kq.client.admin.TopicDescription;
-import java.util.stream.Collectors;
-import io.kq.protocol.ErrorCode;
 import io.kq.client.admin.HoldDescription;
+import io.kq.client.admin.TopicDescription;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
 import java.util.List;
 import java.util.Map;
-import io.kq.protocol.RejectedException;
-import io.kq.protocol.config.TopicConfig;
+import java.util.stream.Collectors;
 
 /** What {@code --describe} adds to the partitions whose records are held. */
 record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
@@ -24,7 +24,8 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
      * @param named whether {@code --topic} has selected the topic
      */
     static TopicHolds of(Session session, TopicDescription topic, boolean named) {
-        String holders = topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
+        String holders =
+                topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
         if (topic.partitions().isEmpty() || !(named || JobHolders.isHeld(holders))) {
             return NONE;
         }
@@ -45,10 +46,15 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
         StringBuilder line = new StringBuilder();
         for (HoldDescription hold : byPartition.getOrDefault(partition, List.of())) {
             line.append(hold.compaction() ? "\tCompactionHeldBy: " : "\tRetentionHeldBy: ");
-            line.append(hold.name().isEmpty() ? hold.kind() : hold.kind() + " " + oneLine(hold.name()));
-            hold.offset().ifPresent(
-                    offset -> line.append("\tHeldOffset: ").append(offset < 0 ? "unknown" : Long.toString(offset))
-                            .append("\tHeldBytes: ").append(hold.bytes()));
+            line.append(
+                    hold.name().isEmpty() ? hold.kind() : hold.kind() + " " + oneLine(hold.name()));
+            hold.offset()
+                    .ifPresent(
+                            offset ->
+                                    line.append("\tHeldOffset: ")
+                                            .append(offset < 0 ? "unknown" : Long.toString(offset))
+                                            .append("\tHeldBytes: ")
+                                            .append(hold.bytes()));
             if (!hold.release().isEmpty()) {
                 line.append("\tRelease: ").append(oneLine(hold.release()));
             }

@@ -1,11 +1,11 @@
 package io.kq.cli.topics;
 
-import java.util.function.Function;
 import io.kq.cli.shell.JsonText;
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.TopicDescription;
 import io.kq.client.admin.TopicDescription.PartitionDescription;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Topics as JSON; {@code schema/topic.json} says what is in it. */
@@ -24,18 +24,23 @@ final class TopicJson {
     }
 
     /** The same with their tiers and holds. */
-    static void describe(Session session, Stream<TopicDescription> topics, Function<TopicDescription, TopicHolds> holds) {
+    static void describe(
+            Session session,
+            Stream<TopicDescription> topics,
+            Function<TopicDescription, TopicHolds> holds) {
         session.printJson(
                 "topics",
                 topics,
-                (json, topic) -> write(json, topic, TopicTiers.of(session, topic), holds.apply(topic)));
+                (json, topic) ->
+                        write(json, topic, TopicTiers.of(session, topic), holds.apply(topic)));
     }
 
     static void write(JsonText json, TopicDescription topic) {
         write(json, topic, TopicTiers.NONE, TopicHolds.NONE);
     }
 
-    private static void write(JsonText json, TopicDescription topic, TopicTiers tiers, TopicHolds holds) {
+    private static void write(
+            JsonText json, TopicDescription topic, TopicTiers tiers, TopicHolds holds) {
         json.beginObject();
         json.name("name").value(topic.name());
         json.name("topicId").value(topic.topicId().toString());
@@ -48,7 +53,8 @@ final class TopicJson {
         json.endObject();
     }
 
-    private static void write(JsonText json, PartitionDescription partition, TopicTiers tiers, TopicHolds holds) {
+    private static void write(
+            JsonText json, PartitionDescription partition, TopicTiers tiers, TopicHolds holds) {
         json.beginObject();
         json.name("partition").value(partition.index());
         json.name("leader").value(partition.leader());

@@ -1,6 +1,5 @@
 package io.kq.client;
 
-import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.AclsCreated;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ConfigDescription;
@@ -11,6 +10,7 @@ import io.kq.client.admin.ElectionOutcome;
 import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.GroupListing;
 import io.kq.client.admin.HealthReport;
+import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.MembershipsAltered;
 import io.kq.client.admin.MetadataUpgrade;
 import io.kq.client.admin.Mirrors;

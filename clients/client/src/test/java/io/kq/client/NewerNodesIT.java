@@ -182,6 +182,11 @@ class NewerNodesIT {
     }
 
     @Test
+    void holdsKeepTheNameOfTheirKind() {
+        assertThat(admin.describeHolds("t").join().get(0).kind()).isEqualTo(NEW_NAME);
+    }
+
+    @Test
     void configSourcesAndTheBalancerAreUnknown() {
         var config = admin.describeConfigs(ConfigResource.topic("t")).join().get(0);
         assertUnknown(config.source(), config.synonyms().get(0).source());

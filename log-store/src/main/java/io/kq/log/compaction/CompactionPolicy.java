@@ -61,7 +61,13 @@ public record CompactionPolicy(
     /** The same while a replica or another copy may not have the markers and tombstones. */
     public CompactionPolicy keepingTombstones() {
         return new CompactionPolicy(
-                minDirtyRatio, minLagMillis, maxLagMillis, deleteRetentionMillis, segmentBytes, segmentAgeMillis, true);
+                minDirtyRatio,
+                minLagMillis,
+                maxLagMillis,
+                deleteRetentionMillis,
+                segmentBytes,
+                segmentAgeMillis,
+                true);
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.kq.broker.config;
 
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.FeatureLevel;

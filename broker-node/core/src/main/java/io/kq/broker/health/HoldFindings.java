@@ -1,15 +1,15 @@
 package io.kq.broker.health;
 
 import io.kq.broker.partition.Hold;
-import java.util.Collections;
-import java.util.Comparator;
-import io.kq.log.disk.DirectoryReport;
-import java.util.HashMap;
 import io.kq.broker.partition.HoldStatus;
-import java.util.List;
-import java.util.Map;
+import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.TopicIdPartition;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Warns of holds that endanger a node's disk. Names no topic or group. Pure. */
 public final class HoldFindings {
@@ -22,11 +22,15 @@ public final class HoldFindings {
      * before they have lasted as long again.
      */
     public static List<Finding> of(
-            int nodeId, List<HoldStatus> holds, MetadataImage image, List<DirectoryReport> directories) {
+            int nodeId,
+            List<HoldStatus> holds,
+            MetadataImage image,
+            List<DirectoryReport> directories) {
         // The holds of one partition overlap.
         Map<TopicIdPartition, Long> byPartition = new HashMap<>();
         for (HoldStatus status : holds) {
-            int replicaCount = image.partition(status.id()).map(at -> at.replicas().size()).orElse(1);
+            int replicaCount =
+                    image.partition(status.id()).map(at -> at.replicas().size()).orElse(1);
             byPartition.merge(status.id(), status.bytes() * replicaCount, Math::max);
         }
         long heldBytes = byPartition.values().stream().mapToLong(Long::longValue).sum();
@@ -45,9 +49,16 @@ public final class HoldFindings {
                 Finding.of(
                         FindingKind.HOLDS_ENDANGER_DISK,
                         1,
-                        "Node " + nodeId + " keeps about " + heldBytes
-                                + " bytes beyond their retention or compaction, and has room for " + usableBytes + " more.",
-                        "The disk fills unless the holds end. The largest is of the kind " + largest.kind().code() + ".",
+                        "Node "
+                                + nodeId
+                                + " keeps about "
+                                + heldBytes
+                                + " bytes beyond their retention or compaction, and has room for "
+                                + usableBytes
+                                + " more.",
+                        "The disk fills unless the holds end. The largest is of the kind "
+                                + largest.kind().code()
+                                + ".",
                         "find the topics in the metric kq_hold_bytes",
                         "kq topics --describe --topic TOPIC"));
     }

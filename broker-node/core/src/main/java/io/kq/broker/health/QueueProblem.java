@@ -2,10 +2,10 @@ package io.kq.broker.health;
 
 import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.HoldStatus;
-import io.kq.protocol.TopicPartition;
 import io.kq.broker.share.QueueHolds;
 import io.kq.broker.share.ShareNotice;
 import io.kq.broker.share.ShareReport;
+import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,12 +39,22 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
         for (HoldStatus status : holds) {
             Hold hold = status.hold();
             if (hold.kind() == Hold.Kind.SHARE_GROUP || hold.kind() == Hold.Kind.UNCLAIMED_JOBS) {
-                found.add(new QueueProblem(hold.name(), FindingKind.RETENTION_HELD, 1, reason(status.partition(), hold)));
+                found.add(
+                        new QueueProblem(
+                                hold.name(),
+                                FindingKind.RETENTION_HELD,
+                                1,
+                                reason(status.partition(), hold)));
             }
         }
         full.forEach(
                 (partition, hold) ->
-                        found.add(new QueueProblem(hold.name(), FindingKind.JOBS_FILL_PARTITION, 1, reason(partition, hold))));
+                        found.add(
+                                new QueueProblem(
+                                        hold.name(),
+                                        FindingKind.JOBS_FILL_PARTITION,
+                                        1,
+                                        reason(partition, hold))));
         for (ShareReport one : shares) {
             long waiting = one.backlog().archiving();
             one.deadLetterProblem()
@@ -75,8 +85,11 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
     private static String reason(TopicPartition partition, Hold hold) {
         return partition
                 + (hold.isKnown()
-                        ? " keeps all records from the unfinished job at offset " + hold.offset() + " on."
-                        : " keeps all records, because the group's coordinator or state is unavailable.");
+                        ? " keeps all records from the unfinished job at offset "
+                                + hold.offset()
+                                + " on."
+                        : " keeps all records, because the group's coordinator or state is"
+                                + " unavailable.");
     }
 
     private static FindingKind kindOf(ShareNotice notice) {
@@ -173,9 +186,11 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
             case JOBS_FILL_PARTITION ->
                     finding(
                             "stops the producers of",
-                            "Writes are rejected at retention.bytes, because deleting the oldest records would lose jobs.",
+                            "Writes are rejected at retention.bytes, because deleting the oldest"
+                                    + " records would lose jobs.",
                             "let the workers finish, or raise the topic's retention.bytes",
-                            "set the group's errors.deadletterqueue.topic.name, with errors.deadletterqueue.copy.record.enable=true");
+                            "set the group's errors.deadletterqueue.topic.name, with"
+                                    + " errors.deadletterqueue.copy.record.enable=true");
             case LOCKS_INHERITED ->
                     finding(
                             "has locks from before or just after a leader change in",

@@ -1,18 +1,19 @@
 package io.kq.broker.health;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
-import io.kq.runtime.Durations;
-import io.kq.broker.doubles.HandMadeMetadata;
-import io.kq.broker.partition.HoldStatus;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.kq.runtime.Durations;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 class HoldFindingsTest {
 
@@ -24,7 +25,12 @@ class HoldFindingsTest {
         TopicPartition name = new TopicPartition("jobs", 0);
         List<HoldStatus> holds =
                 List.of(
-                        new HoldStatus(id, name, new Hold(Hold.Kind.SHARE_GROUP, "workers", 0), false, 100),
+                        new HoldStatus(
+                                id,
+                                name,
+                                new Hold(Hold.Kind.SHARE_GROUP, "workers", 0),
+                                false,
+                                100),
                         new HoldStatus(id, name, new Hold(Hold.Kind.MIRROR, "east", 5), false, 60));
 
         assertThat(HoldFindings.of(1, holds, metadata.image(), leaving(300))).isEmpty();
@@ -39,6 +45,19 @@ class HoldFindingsTest {
     }
 
     private static List<DirectoryReport> leaving(long bytes) {
-        return List.of(new DirectoryReport(Path.of("data"), DiskHealth.WRITABLE, "", 1, 0, 1, 0, 50, 50 + bytes, 10_000, Durations.Counts.NONE, true));
+        return List.of(
+                new DirectoryReport(
+                        Path.of("data"),
+                        DiskHealth.WRITABLE,
+                        "",
+                        1,
+                        0,
+                        1,
+                        0,
+                        50,
+                        50 + bytes,
+                        10_000,
+                        Durations.Counts.NONE,
+                        true));
     }
 }

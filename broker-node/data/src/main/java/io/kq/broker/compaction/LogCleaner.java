@@ -1,6 +1,5 @@
 package io.kq.broker.compaction;
 
-import io.kq.runtime.Invariant;
 import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionReport;
 import io.kq.log.compaction.DirtyRange;
@@ -11,6 +10,7 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.EventLoop.Cancellable;
 import io.kq.runtime.FaultHandler;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.TokenBucket;
 import java.time.Duration;
 import java.util.HashSet;
@@ -140,7 +140,12 @@ public final class LogCleaner implements AutoCloseable {
                                     clock.epochMillis());
             Optional<CompactionReport> progress = report.filter(r -> r.toOffset() > r.fromOffset());
             progress.ifPresent(
-                    done -> Invariant.checkOrder(done.toOffset(), partition.committedEnd(), "compacted end <= planned end", partition.name()));
+                    done ->
+                            Invariant.checkOrder(
+                                    done.toOffset(),
+                                    partition.committedEnd(),
+                                    "compacted end <= planned end",
+                                    partition.name()));
             return progress.isPresent();
         } catch (RejectedException refused) {
             if (!isClosed()) {

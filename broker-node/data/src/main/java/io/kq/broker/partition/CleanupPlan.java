@@ -1,10 +1,10 @@
 package io.kq.broker.partition;
 
-import java.util.Comparator;
+import io.kq.log.retention.SegmentFacts;
 import io.kq.runtime.Invariant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import io.kq.log.retention.SegmentFacts;
 
 /**
  * How far retention or compaction may go in one partition, and who stops it there. Pure.
@@ -25,7 +25,9 @@ public record CleanupPlan(long start, long policyEnd, List<Hold> holds) {
 
     /** The hold that ends the plan; empty if the policy does. */
     public Optional<Hold> limit() {
-        return holds.stream().filter(this::keepsRecords).min(Comparator.comparingLong(Hold::offset));
+        return holds.stream()
+                .filter(this::keepsRecords)
+                .min(Comparator.comparingLong(Hold::offset));
     }
 
     /** Whether the hold keeps records that the policy would remove. */
@@ -51,7 +53,8 @@ public record CleanupPlan(long start, long policyEnd, List<Hold> holds) {
         if (offset > start) {
             Invariant.checkOrder(offset, policyEnd, "removed end <= policy's end", partition);
             for (Hold hold : holds) {
-                Invariant.checkOrder(offset, hold.offset(), "removed end <= held offset", partition);
+                Invariant.checkOrder(
+                        offset, hold.offset(), "removed end <= held offset", partition);
             }
         }
     }

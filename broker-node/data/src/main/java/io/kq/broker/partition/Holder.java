@@ -1,12 +1,13 @@
 package io.kq.broker.partition;
 
-import io.kq.protocol.RejectedException;
-import io.kq.protocol.record.BatchBytes;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.BatchBytes;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A part of the node that can keep records beyond their retention or compaction. Any thread. */
 public interface Holder {
@@ -24,7 +25,8 @@ public interface Holder {
      * @param expiredEnd how far retention would go without this holder
      */
     default <E extends Exception> CompletableFuture<List<Hold>> onRetention(
-            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search) throws E {
+            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search)
+            throws E {
         return completedFuture(List.of());
     }
 

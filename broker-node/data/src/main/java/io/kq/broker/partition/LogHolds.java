@@ -1,19 +1,20 @@
 package io.kq.broker.partition;
 
-import java.util.ArrayList;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.log.PartitionLog;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.log.retention.SegmentFacts;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.kq.log.PartitionLog;
-import io.kq.protocol.RejectedException;
-import io.kq.log.retention.RetentionPolicy;
-import io.kq.log.retention.SegmentFacts;
 import java.util.stream.Stream;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all {@link Holder}s before retention or compaction removes a record, and remembers who kept
@@ -45,20 +46,25 @@ public final class LogHolds {
         }
     }
 
-    /** How far a leader may move the log start. Blocks for the searches, but not for other nodes. */
+    /**
+     * How far a leader may move the log start. Blocks for the searches, but not for other nodes.
+     */
     public <E extends Exception> CompletableFuture<CleanupPlan> planRetention(
             PartitionLeader leader, RetentionPolicy policy, Holder.Search<E> search) throws E {
         long start = leader.reads().logStartOffset();
         long policyEnd = search.retainedFrom(policy);
-        List<SegmentFacts> segments = policyEnd > start ? leader.log().tiering().segments() : List.of();
+        List<SegmentFacts> segments =
+                policyEnd > start ? leader.log().tiering().segments() : List.of();
 
         CompletableFuture<List<Hold>> all = completedFuture(List.of());
         for (Holder holder : holders) {
             // A queue must not turn jobs into dead letters that an earlier holder keeps anyway.
             long expiredEnd = new CleanupPlan(start, policyEnd, all.getNow(List.of())).end();
-            all = all.thenCombine(
-                    holder.onRetention(leader, policy, expiredEnd, search),
-                    (earlier, own) -> Stream.concat(earlier.stream(), own.stream()).toList());
+            all =
+                    all.thenCombine(
+                            holder.onRetention(leader, policy, expiredEnd, search),
+                            (earlier, own) ->
+                                    Stream.concat(earlier.stream(), own.stream()).toList());
         }
         return all.thenApply(
                 holds -> {
@@ -73,14 +79,18 @@ public final class LogHolds {
      *
      * @param leader null if the replica follows
      */
-    CleanupPlan planCompaction(PartitionLog log, long committedEnd, @Nullable PartitionLeader leader) {
+    CleanupPlan planCompaction(
+            PartitionLog log, long committedEnd, @Nullable PartitionLeader leader) {
         CleanupPlan plan =
                 new CleanupPlan(
                         0,
                         committedEnd,
-                        holders.stream().flatMap(holder -> holder.onCompaction(log, committedEnd).stream()).toList());
+                        holders.stream()
+                                .flatMap(holder -> holder.onCompaction(log, committedEnd).stream())
+                                .toList());
         if (leader != null) {
-            remember(leader, plan, true, plan.limit().isPresent() ? sealedSegments(log) : List.of());
+            remember(
+                    leader, plan, true, plan.limit().isPresent() ? sealedSegments(log) : List.of());
         }
         return plan;
     }
@@ -96,20 +106,32 @@ public final class LogHolds {
     }
 
     private void remember(
-            PartitionLeader leader, CleanupPlan plan, boolean compaction, List<SegmentFacts> segments) {
+            PartitionLeader leader,
+            CleanupPlan plan,
+            boolean compaction,
+            List<SegmentFacts> segments) {
         List<HoldStatus> found = new ArrayList<>();
         for (Hold hold : plan.holds()) {
             long bytes = plan.bytesKeptBy(hold, segments);
             // The expired records of a tiered topic may all be in the object store.
-            boolean keeps = compaction ? bytes > 0 || hold.keepsTombstones() : plan.keepsRecords(hold);
+            boolean keeps =
+                    compaction ? bytes > 0 || hold.keepsTombstones() : plan.keepsRecords(hold);
             if (keeps && hold.kind() != Hold.Kind.UNCHECKED) {
-                found.add(new HoldStatus(leader.log().partition(), leader.partition(), hold, compaction, bytes));
+                found.add(
+                        new HoldStatus(
+                                leader.log().partition(),
+                                leader.partition(),
+                                hold,
+                                compaction,
+                                bytes));
             }
         }
         Map<PartitionLeader, List<HoldStatus>> known = compaction ? onCompaction : onRetention;
         if (!found.isEmpty()) {
             known.put(leader, found);
-        } else if (plan.limit().filter(hold -> !compaction && hold.kind() == Hold.Kind.UNCHECKED).isEmpty()) {
+        } else if (plan.limit()
+                .filter(hold -> !compaction && hold.kind() == Hold.Kind.UNCHECKED)
+                .isEmpty()) {
             known.remove(leader);
         }
     }
@@ -125,6 +147,8 @@ public final class LogHolds {
     /** Forgets ended leader epochs, and topics that are no longer compacted. */
     void forgetEnded() {
         onRetention.keySet().removeIf(leader -> !leader.isLeading());
-        onCompaction.keySet().removeIf(leader -> !leader.isLeading() || !leader.log().config().compacted());
+        onCompaction
+                .keySet()
+                .removeIf(leader -> !leader.isLeading() || !leader.log().config().compacted());
     }
 }

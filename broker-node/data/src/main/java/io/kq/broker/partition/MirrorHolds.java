@@ -1,25 +1,27 @@
 package io.kq.broker.partition;
 
-import java.util.concurrent.CompletableFuture;
-import io.kq.metadata.record.FeatureLevel;
-import java.util.List;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.protocol.mirror.MirrorNotes;
-import io.kq.protocol.mirror.MirroredTopic;
-import java.util.Optional;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
-import java.util.function.Supplier;
-import io.kq.protocol.TopicIdPartition;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import static java.util.concurrent.CompletableFuture.completedFuture;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.mirror.MirrorNotes;
+import io.kq.protocol.mirror.MirroredTopic;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Keeps the records of a mirrored topic that its source may still have. Never blocks. */
 public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
 
     @Override
     public <E extends Exception> CompletableFuture<List<Hold>> onRetention(
-            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search) throws E {
+            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search)
+            throws E {
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(leader.topicId()).orElse(null);
         if (topic == null || topic.mirror().isEmpty()) {
@@ -28,14 +30,16 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
         long offset =
                 CleanupHold.applies(topic, image)
                         ? 0
-                        : SourceHold.of(leader.log().partition(), policy, image).deletableEnd(search);
+                        : SourceHold.of(leader.log().partition(), policy, image)
+                                .deletableEnd(search);
         return completedFuture(List.of(holdOf(topic, offset)));
     }
 
     @Override
     public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
         MetadataImage image = metadata.get();
-        return image.topic(log.partition().topicId())
+        return image
+                .topic(log.partition().topicId())
                 .filter(topic -> topic.mirror().isPresent())
                 .map(topic -> holdOf(topic, compactableEnd(log.partition(), image)))
                 .stream()

@@ -1,6 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.log.compaction.CompactionPolicy;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
 import io.kq.broker.partition.files.LogDeletions;
@@ -10,6 +9,7 @@ import io.kq.broker.partition.isr.Proposals;
 import io.kq.log.LogConfig;
 import io.kq.log.LogStore;
 import io.kq.log.PartitionLog;
+import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.read.RemoteLogs;
 import io.kq.metadata.MetadataSource;
@@ -61,7 +61,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Function<TopicIdPartition, PartitionTier> tiers;
     private volatile Optional<RemoteLogs> remote = Optional.empty();
     private final LogHolds holds =
- new LogHolds(new MirrorHolds(() -> this.applied), new ReplicaHolds(() -> this.applied));
+            new LogHolds(new MirrorHolds(() -> this.applied), new ReplicaHolds(() -> this.applied));
 
     private final Routing routing;
     private final ReadRouting readRouting;
@@ -323,11 +323,15 @@ public final class PartitionRegistry implements AutoCloseable {
         if (log == null || policy == null) {
             return Optional.empty();
         }
-        CleanupPlan plan = holds.planCompaction(log, here.state().watermark().offset(), here.leader());
+        CleanupPlan plan =
+                holds.planCompaction(log, here.state().watermark().offset(), here.leader());
         plan.checkAllows(plan.end(), id);
         return Optional.of(
                 new CompactedPartition(
-                        here.name(), log, plan.keepsTombstones() ? policy.keepingTombstones() : policy, plan.end()));
+                        here.name(),
+                        log,
+                        plan.keepsTombstones() ? policy.keepingTombstones() : policy,
+                        plan.end()));
     }
 
     /** The configs in effect for topics on this node. Any thread. */

@@ -1,8 +1,8 @@
 package io.kq.broker.partition;
 
-import java.util.List;
-import io.kq.metadata.image.MetadataImage;
 import io.kq.log.PartitionLog;
+import io.kq.metadata.image.MetadataImage;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**

@@ -1,6 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.runtime.Bugs;
@@ -37,7 +36,10 @@ record Retention(
                 topic -> {
                     if (topic.isTiered()) {
                         // This removes only local copies. The tier's writer moves the log start.
-                        leader.reads().trimming().retainUploaded(settings.get().localRetention(topic), clock.epochMillis());
+                        leader.reads()
+                                .trimming()
+                                .retainUploaded(
+                                        settings.get().localRetention(topic), clock.epochMillis());
                     } else {
                         retain(here, leader, topic);
                     }
@@ -49,7 +51,12 @@ record Retention(
         LogTrimming trimming = leader.reads().trimming();
         long nowMillis = clock.epochMillis();
         CompletableFuture<CleanupPlan> planned =
-                leader.reads().holds().planRetention(leader, settings.get().retention(topic), policy -> trimming.expiredEnd(policy, nowMillis));
+                leader.reads()
+                        .holds()
+                        .planRetention(
+                                leader,
+                                settings.get().retention(topic),
+                                policy -> trimming.expiredEnd(policy, nowMillis));
         if (planned.isDone()) {
             carryOut(planned.join(), leader, topic);
             return;
@@ -58,14 +65,20 @@ record Retention(
         var unused =
                 planned.thenComposeAsync(plan -> here.files().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(
-                                plan -> onFiles(here, leader, current -> carryOut(plan, leader, current)),
+                                plan ->
+                                        onFiles(
+                                                here,
+                                                leader,
+                                                current -> carryOut(plan, leader, current)),
                                 loop::submit);
     }
 
     /** The topic's retention may have been raised since the plan. */
     private void carryOut(CleanupPlan plan, PartitionLeader leader, TopicImage topic) {
         if (!topic.isTiered()) {
-            leader.reads().trimming().retain(settings.get().retention(topic), plan, clock.epochMillis());
+            leader.reads()
+                    .trimming()
+                    .retain(settings.get().retention(topic), plan, clock.epochMillis());
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.compaction.CompactedPartition;
 import io.kq.log.FlushInterval;
 import io.kq.log.LogConfig;
 import io.kq.log.LogConfig.Flush;
@@ -8,19 +7,13 @@ import io.kq.log.LogConfig.TimestampType;
 import io.kq.log.TimestampBounds;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.retention.RetentionPolicy;
-import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.MessageLimits;
-import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
-import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.record.Compression;
 import io.kq.protocol.record.CompressionCodec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

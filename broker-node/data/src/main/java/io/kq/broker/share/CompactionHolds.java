@@ -4,18 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.partition.Hold;
-import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
-import io.kq.protocol.TopicPartition;
-import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.util.ArrayList;
@@ -72,7 +68,9 @@ final class CompactionHolds {
         Known known = lookup.result().getNow(lookup.before());
         if (known.holds().isEmpty()) {
             return List.of(
-                    awaitsGroups ? new Hold(Hold.Kind.UNCLAIMED_JOBS, "", 0) : new Hold(Hold.Kind.UNCHECKED, "", known.committedEnd()));
+                    awaitsGroups
+                            ? new Hold(Hold.Kind.UNCLAIMED_JOBS, "", 0)
+                            : new Hold(Hold.Kind.UNCHECKED, "", known.committedEnd()));
         }
         long overdueEnd = policy.strict() ? 0 : olderEnd(log, policy.millis());
         return known.holds().stream()

@@ -1,6 +1,5 @@
 package io.kq.broker.share;
 
-import io.kq.broker.partition.LogHolds;
 import java.time.Duration;
 
 /**

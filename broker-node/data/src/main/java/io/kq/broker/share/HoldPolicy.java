@@ -1,6 +1,5 @@
 package io.kq.broker.share;
 
-import io.kq.broker.partition.LogHolds;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
@@ -44,7 +43,8 @@ public record HoldPolicy(
                                 setting, copied.map(JobHolders::holdMillis).orElse(QueueHolds.OFF));
         return new HoldPolicy(
                 millis,
-                millis != QueueHolds.OFF && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
+                millis != QueueHolds.OFF
+                        && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
                 stored,
                 copied.isPresent());
     }

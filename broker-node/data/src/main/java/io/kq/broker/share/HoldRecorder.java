@@ -2,7 +2,6 @@ package io.kq.broker.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.HoldingGroups.Lookup;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
@@ -183,7 +182,9 @@ final class HoldRecorder {
         return changes;
     }
 
-    /** It never falls, so that nodes with different settings do not overwrite each other for ever. */
+    /**
+     * It never falls, so that nodes with different settings do not overwrite each other for ever.
+     */
     private static long recordedMillis(HoldPolicy policy) {
         return Math.max(policy.millis(), policy.stored().map(JobHolders::holdMillis).orElse(0L));
     }

@@ -1,6 +1,5 @@
 package io.kq.broker.share;
 
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.TopicImage;

@@ -1,19 +1,16 @@
 package io.kq.broker.share;
 
-import java.util.HashMap;
-import io.kq.broker.partition.Holder;
-import io.kq.log.PartitionLog;
-import io.kq.log.retention.RetentionPolicy;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.Hold;
-import io.kq.broker.partition.LogHolds;
+import io.kq.broker.partition.Holder;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.BatchValidator;
+import io.kq.log.PartitionLog;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
@@ -26,6 +23,7 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Bugs;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Keeps the unfinished jobs of share groups with delays beyond their topic's retention. The topic
@@ -84,7 +81,6 @@ public final class QueueHolds implements Holder {
 
     private final Set<PartitionLeader> asking = ConcurrentHashMap.newKeySet();
     private final Map<PartitionLeader, Full> full = new ConcurrentHashMap<>();
-
 
     /** {@code setting}: the value of {@link #SETTING}. */
     public QueueHolds(
@@ -155,7 +151,8 @@ public final class QueueHolds implements Holder {
 
     @Override
     public <E extends Exception> CompletableFuture<List<Hold>> onRetention(
-            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search) throws E {
+            PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search)
+            throws E {
         long holdMillis = holdMillis(leader.topicId());
         if (holdMillis == OFF || expiredEnd <= leader.reads().logStartOffset()) {
             full.remove(leader);
@@ -166,7 +163,12 @@ public final class QueueHolds implements Holder {
         }
         long forcedEnd = search.retainedFrom(policy.extendedBy(holdMillis));
         long oversizeEnd = search.retainedFrom(new RetentionPolicy(-1, policy.retentionBytes()));
-        return check(leader, new Expiry(expiredEnd, Math.min(expiredEnd, forcedEnd), Math.min(expiredEnd, oversizeEnd)));
+        return check(
+                leader,
+                new Expiry(
+                        expiredEnd,
+                        Math.min(expiredEnd, forcedEnd),
+                        Math.min(expiredEnd, oversizeEnd)));
     }
 
     private CompletableFuture<List<Hold>> check(PartitionLeader leader, Expiry expiry) {
@@ -177,14 +179,19 @@ public final class QueueHolds implements Holder {
         }
 
         RetentionHolds check =
-                expiring.computeIfAbsent(leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
+                expiring.computeIfAbsent(
+                        leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
         return check.check(topic, policyOf(topic), expiry)
                 .thenApply(
                         holds -> {
-                            setFull(leader, check.overSizeLimit().map(hold -> new Full(hold, topic.configs(), expiry)));
+                            setFull(
+                                    leader,
+                                    check.overSizeLimit()
+                                            .map(hold -> new Full(hold, topic.configs(), expiry)));
                             return holds;
                         })
-                .exceptionally(Bugs.orElse("Failed to check the holds on expired records", unchecked))
+                .exceptionally(
+                        Bugs.orElse("Failed to check the holds on expired records", unchecked))
                 .whenComplete((holds, failure) -> asking.remove(leader));
     }
 

@@ -1,9 +1,7 @@
 package io.kq.broker.tiering;
 
 import io.kq.broker.partition.Hold;
-import io.kq.broker.compaction.CompactedPartition;
 import io.kq.log.PartitionLog;
-import io.kq.log.compaction.CompactionPolicy;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.RejectedException;
@@ -36,7 +34,12 @@ final class CompactionLimit {
     private final Map<PartitionLog, List<Sample>> samples = new WeakHashMap<>();
 
     Hold holdOn(
-            PartitionLog log, long committedEnd, MetadataImage image, PointPins pins, boolean rewriting, Moment now) {
+            PartitionLog log,
+            long committedEnd,
+            MetadataImage image,
+            PointPins pins,
+            boolean rewriting,
+            Moment now) {
         TopicIdPartition id = log.partition();
         Optional<TierPointer> copy = image.tiers().pointer(id).filter(any -> !rewriting);
         long end =
@@ -51,7 +54,8 @@ final class CompactionLimit {
         return new Hold(Hold.Kind.BACKUP, "", end, !uploaded);
     }
 
-    private synchronized long overdueEnd(PartitionLog log, long committedEnd, Duration wait, Moment now) {
+    private synchronized long overdueEnd(
+            PartitionLog log, long committedEnd, Duration wait, Moment now) {
         List<Sample> seen = samples.computeIfAbsent(log, any -> new ArrayList<>());
         try {
             if (seen.isEmpty()

@@ -2,12 +2,11 @@ package io.kq.broker.tiering;
 
 import io.kq.broker.partition.CleanupPlan;
 import io.kq.broker.partition.Holder;
-import io.kq.log.remote.ObjectStoreException;
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.broker.partition.Isolation;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.RejectedException;
@@ -85,7 +84,8 @@ record LeadersLog(PartitionLeader leader) implements LedLog {
     }
 
     @Override
-    public CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+    public CompletableFuture<CleanupPlan> planRetention(
+            RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
             throws ObjectStoreException {
         return leader.reads().holds().planRetention(leader, policy, search);
     }

@@ -2,10 +2,10 @@ package io.kq.broker.tiering;
 
 import io.kq.broker.partition.CleanupPlan;
 import io.kq.broker.partition.Holder;
-import io.kq.log.remote.ObjectStoreException;
-import io.kq.log.retention.RetentionPolicy;
 import io.kq.broker.partition.LogHolds;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.TopicIdPartition;
@@ -46,7 +46,8 @@ interface LedLog {
     Optional<ProducerSnapshot> producersAt(long offset);
 
     /** As {@link LogHolds#planRetention}. */
-    CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+    CompletableFuture<CleanupPlan> planRetention(
+            RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
             throws ObjectStoreException;
 
     /** Deletes the records before an offset on all replicas. */

@@ -1,19 +1,19 @@
 package io.kq.broker.tiering;
 
 import io.kq.broker.partition.CleanupPlan;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.function.Function;
-import io.kq.runtime.Invariant;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
 import io.kq.log.remote.ObjectStoreException;
-import java.util.OptionalLong;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.protocol.tier.TierPointer;
+import io.kq.runtime.Invariant;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds where a tiered partition may start under its total retention, without waiting for the
@@ -47,7 +47,9 @@ final class TierRetention {
         checkedAt = now;
         pending = null;
         CompletableFuture<CleanupPlan> asked =
-                earlier != null ? earlier : log.planRetention(policy, one -> retainedFrom(one, pointer, now));
+                earlier != null
+                        ? earlier
+                        : log.planRetention(policy, one -> retainedFrom(one, pointer, now));
         if (!asked.isDone()) {
             pending = asked;
             return OptionalLong.empty();
@@ -55,12 +57,16 @@ final class TierRetention {
 
         CleanupPlan plan = asked.join();
         // The topic's retention may have been raised since an earlier plan.
-        long start = earlier == null ? plan.end() : Math.min(plan.end(), retainedFrom(policy, pointer, now));
+        long start =
+                earlier == null
+                        ? plan.end()
+                        : Math.min(plan.end(), retainedFrom(policy, pointer, now));
         if (start <= Math.max(plan.start(), pointer.startOffset())) {
             return OptionalLong.empty();
         }
         plan.checkAllows(start, log.id());
-        Invariant.checkOrder(start, log.highWatermark(), "retained start <= high watermark", log.id());
+        Invariant.checkOrder(
+                start, log.highWatermark(), "retained start <= high watermark", log.id());
         LOG.info(
                 "Retention deletes records of a tiered topic topic={} partition={} from={} to={}"
                         + " retentionMs={} retentionBytes={}",

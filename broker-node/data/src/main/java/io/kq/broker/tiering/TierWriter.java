@@ -1,14 +1,12 @@
 package io.kq.broker.tiering;
 
 import io.kq.broker.partition.CleanupHold;
-import io.kq.broker.partition.SourceHold;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.retention.RetentionPolicy;
-import io.kq.log.retention.SegmentFacts;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
@@ -32,8 +30,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one partition's tier in one leader epoch. Each step starts from the pointer in the image
@@ -43,7 +39,6 @@ import org.slf4j.LoggerFactory;
  * <p>Invariants: at most one commit is pending, and retention deletes only committed records.
  */
 final class TierWriter {
-
 
     /** Tiering may be turned off and on before the image has shown an accepted commit. */
     private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
@@ -103,7 +98,8 @@ final class TierWriter {
         this.services = services;
         this.ownership = ownership;
         this.retention = retention;
-        this.tierRetention = new TierRetention(log, services.config().retentionInterval(), this::stored);
+        this.tierRetention =
+                new TierRetention(log, services.config().retentionInterval(), this::stored);
         this.lag = lag;
         this.backoff = new Backoff("update the remote tier partition=" + log.id());
         this.audit = new CopyAudit(log, services);
@@ -162,7 +158,11 @@ final class TierWriter {
         MetadataImage image = services.image().get();
         Optional<TopicImage> topic = image.topic(log.id().topicId()).filter(image::hasTier);
         // The end of a failover's hold can delete records by mistake, as a lower limit can.
-        topic.map(one -> CleanupHold.applies(one, image) ? RetentionPolicy.keepAll() : retention.apply(one))
+        topic.map(
+                        one ->
+                                CleanupHold.applies(one, image)
+                                        ? RetentionPolicy.keepAll()
+                                        : retention.apply(one))
                 .ifPresent(policy -> retentionChanges.observe(policy, now));
         if (topic.isEmpty() || !log.isLeading() || isBackingOff(now)) {
             return;
@@ -263,7 +263,8 @@ final class TierWriter {
         if (repair.isRebuilding() || repair.isCheckDue(now)) {
             return false;
         }
-        OptionalLong start = tierRetention.nextStart(topic.name(), retention.apply(topic), pointer, now);
+        OptionalLong start =
+                tierRetention.nextStart(topic.name(), retention.apply(topic), pointer, now);
         start.ifPresent(offset -> advanceStart(offset, now));
         return start.isPresent();
     }

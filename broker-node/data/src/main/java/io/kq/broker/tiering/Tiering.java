@@ -1,12 +1,11 @@
 package io.kq.broker.tiering;
 
+import io.kq.broker.partition.CopyTarget;
 import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.Holder;
-import io.kq.log.PartitionLog;
-import io.kq.broker.compaction.CompactedPartition;
-import io.kq.broker.partition.CopyTarget;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TierLinks;
+import io.kq.log.PartitionLog;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectStore;
@@ -169,7 +168,9 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
         }
         LedTier tier = led.get(log.partition());
         boolean rewriting = tier != null && tier.isRewriting();
-        return List.of(compaction.holdOn(log, committedEnd, image, pins, rewriting, Moment.of(host.clock())));
+        return List.of(
+                compaction.holdOn(
+                        log, committedEnd, image, pins, rewriting, Moment.of(host.clock())));
     }
 
     /** For each led partition whose copy cannot be restored in full: why. */

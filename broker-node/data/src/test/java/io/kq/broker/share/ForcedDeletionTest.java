@@ -2,7 +2,6 @@ package io.kq.broker.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.partition.LogHolds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -12,9 +11,7 @@ class ForcedDeletionTest {
 
     private long end(long forcedEnd, long heldFrom, long minute) {
         return deletion.deletableEnd(
-                new Expiry(100, forcedEnd, 0),
-                heldFrom,
-                Duration.ofMinutes(minute).toNanos());
+                new Expiry(100, forcedEnd, 0), heldFrom, Duration.ofMinutes(minute).toNanos());
     }
 
     @Test

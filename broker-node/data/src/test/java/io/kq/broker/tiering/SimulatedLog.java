@@ -1,14 +1,14 @@
 package io.kq.broker.tiering;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.kq.broker.partition.CleanupPlan;
 import io.kq.broker.partition.Holder;
-import io.kq.log.remote.ObjectStoreException;
-import io.kq.log.retention.RetentionPolicy;
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.role.TierMatch;
 import io.kq.log.producer.ProducerSnapshot;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -155,7 +155,8 @@ final class SimulatedLog implements LedLog {
     }
 
     @Override
-    public CompletableFuture<CleanupPlan> planRetention(RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
+    public CompletableFuture<CleanupPlan> planRetention(
+            RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
             throws ObjectStoreException {
         return completedFuture(new CleanupPlan(0, search.retainedFrom(policy), List.of()));
     }

@@ -1,13 +1,13 @@
 package io.kq.broker.admin;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.Comparator;
 import java.util.HashMap;
-import io.kq.broker.partition.HoldStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** What each holder keeps of the partitions that this node leads. */
@@ -29,14 +29,22 @@ public record HoldMetrics(Supplier<List<HoldStatus>> holds) implements FeatureMe
     @Override
     public Runnable register(Target target) {
         AtomicReference<List<Row>> rows = new AtomicReference<>(List.of());
-        target.scraped().gauges(
-                "kq_hold_bytes",
-                "Bytes that a holder keeps beyond retention or compaction, of a topic's partitions led here",
-                rows::get, Row::labels, Row::bytes);
-        target.scraped().gauges(
-                "kq_hold_offset",
-                "The lowest offset that it keeps in those partitions; -1 if the holder cannot be asked",
-                rows::get, Row::labels, Row::offset);
+        target.scraped()
+                .gauges(
+                        "kq_hold_bytes",
+                        "Bytes that a holder keeps beyond retention or compaction, of a topic's"
+                                + " partitions led here",
+                        rows::get,
+                        Row::labels,
+                        Row::bytes);
+        target.scraped()
+                .gauges(
+                        "kq_hold_offset",
+                        "The lowest offset that it keeps in those partitions; -1 if the holder"
+                                + " cannot be asked",
+                        rows::get,
+                        Row::labels,
+                        Row::offset);
         return () -> rows.set(target.omitted().shown("holds", largestFirst(), target.labelsMax()));
     }
 
@@ -49,6 +57,8 @@ public record HoldMetrics(Supplier<List<HoldStatus>> holds) implements FeatureMe
                 rows.merge(key, new Row(key, status.bytes(), hold.offset()), Row::plus);
             }
         }
-        return rows.values().stream().sorted(Comparator.comparingLong(Row::bytes).reversed()).toList();
+        return rows.values().stream()
+                .sorted(Comparator.comparingLong(Row::bytes).reversed())
+                .toList();
     }
 }

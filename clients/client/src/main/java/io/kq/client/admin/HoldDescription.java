@@ -18,4 +18,10 @@ import java.util.OptionalLong;
  * @param release the command that ends the hold, or that shows what it waits for
  */
 public record HoldDescription(
-        TopicPartition partition, String kind, String name, OptionalLong offset, boolean compaction, long bytes, String release) {}
+        TopicPartition partition,
+        String kind,
+        String name,
+        OptionalLong offset,
+        boolean compaction,
+        long bytes,
+        String release) {}

@@ -1,18 +1,18 @@
 package io.kq.client.rpc;
 
-import io.kq.v1.DescribeHoldsRequest;
-import io.kq.v1.PartitionHold;
 import io.kq.client.admin.HoldDescription;
 import io.kq.client.admin.ProducerDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TierDescription;
 import io.kq.protocol.TopicPartition;
+import io.kq.v1.DescribeHoldsRequest;
 import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.ListProducersRequest;
 import io.kq.v1.ListProducersResponse;
 import io.kq.v1.ListReplicasRequest;
 import io.kq.v1.ListReplicasResponse;
 import io.kq.v1.LocalTier;
+import io.kq.v1.PartitionHold;
 import io.kq.v1.PartitionProducer;
 import io.kq.v1.PartitionTier;
 import io.kq.v1.ReplicaServiceGrpc;
@@ -103,10 +103,14 @@ public final class ReplicaCalls {
                                 ReplicaServiceGrpc.getDescribeHoldsMethod(),
                                 DescribeHoldsRequest.newBuilder()
                                         .setTopic(topic)
-                                        .setFirstPartition(token.isEmpty() ? 0 : Integer.parseInt(token))
+                                        .setFirstPartition(
+                                                token.isEmpty() ? 0 : Integer.parseInt(token))
                                         .setPartitionCount(Pages.SIZE)
                                         .build()),
-                page -> page.getNextPartition() == 0 ? "" : Integer.toString(page.getNextPartition()),
+                page ->
+                        page.getNextPartition() == 0
+                                ? ""
+                                : Integer.toString(page.getNextPartition()),
                 page -> page.getHoldsList().stream().map(one -> hold(topic, one)));
     }
 

@@ -1,12 +1,11 @@
 package io.kq.broker.request.share;
 
-import io.kq.broker.partition.Hold;
-import io.kq.broker.partition.HoldStatus;
-import io.kq.protocol.TopicPartition;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.AcknowledgeType;
 import io.kq.broker.partition.core.share.Acknowledgement;
@@ -34,6 +33,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.SharePosition;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
 import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
 import java.util.ArrayList;

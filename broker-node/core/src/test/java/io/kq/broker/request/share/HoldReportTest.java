@@ -1,15 +1,13 @@
 package io.kq.broker.request.share;
 
-import io.kq.log.retention.RetentionPolicy;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.doubles.HandMadeMetadata;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.QueueHolds;
-import io.kq.broker.share.ShareNotice;
 import io.kq.broker.statelog.StateLog;
+import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.DeliveryTime;
@@ -24,7 +22,6 @@ import io.kq.runtime.Eventually;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +45,11 @@ class HoldReportTest {
         metadata.metadataVersion(FeatureLevel.METADATA_0_5);
         jobs =
                 new TopicIdPartition(
-                        metadata.topic("jobs", Map.of("cleanup.policy", "compact,delete", "segment.bytes", "4096"), 1), 0);
+                        metadata.topic(
+                                "jobs",
+                                Map.of("cleanup.policy", "compact,delete", "segment.bytes", "4096"),
+                                1),
+                        0);
         metadata.groupConfig(GROUP, "share.delivery.delay.ms", "0");
         metadata.groupConfig(GROUP, "share.auto.offset.reset", "earliest");
         node = new LoneShareNode(directory, metadata, starts, QueueHolds.DEFAULT_MILLIS);
@@ -115,7 +116,11 @@ class HoldReportTest {
     private long expireBefore(String topic, long offset) {
         PartitionLeader leader = node.leader(topic);
         RetentionPolicy policy = new RetentionPolicy(1, -1);
-        return leader.reads().holds().planRetention(leader, policy, asked -> asked.equals(policy) ? offset : 0).join().end();
+        return leader.reads()
+                .holds()
+                .planRetention(leader, policy, asked -> asked.equals(policy) ? offset : 0)
+                .join()
+                .end();
     }
 
     private void produce(int count, long deliverAt) {

@@ -1,6 +1,5 @@
 package io.kq.broker.request.share;
 
-import io.kq.broker.share.QueueHolds;
 import static io.kq.runtime.Eventually.eventually;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,12 +9,12 @@ import io.kq.broker.config.ConfigSources;
 import io.kq.broker.config.Settings;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.NoOtherNodes;
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.TransactionEnlister;
+import io.kq.broker.share.QueueHolds;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
 import io.kq.metadata.group.ShareStart;

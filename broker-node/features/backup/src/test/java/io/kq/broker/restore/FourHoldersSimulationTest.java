@@ -1,55 +1,55 @@
 package io.kq.broker.restore;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import org.junit.jupiter.api.extension.ExtendWith;
-import io.kq.metadata.record.PartitionState;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.partition.CleanupHold;
+import io.kq.broker.tiering.PointPins;
+import io.kq.log.producer.AppendOrigin;
+import io.kq.log.remote.MemoryObjectStore;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.ImageRecords;
+import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
-import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
-import io.kq.log.producer.AppendOrigin;
-import java.util.ArrayList;
-import io.kq.protocol.record.BatchBytes;
-import io.kq.protocol.record.BatchRecord;
-import io.kq.broker.partition.CleanupHold;
-import java.util.stream.Collectors;
-import io.kq.protocol.record.CompressionCodec;
+import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.DeliveryTime;
-import java.time.Duration;
-import io.kq.metadata.record.FeatureLevel;
-import io.kq.metadata.image.ImageRecords;
-import java.util.List;
-import java.util.stream.LongStream;
-import io.kq.runtime.ManualClock;
-import java.util.Map;
-import io.kq.log.remote.MemoryObjectStore;
-import io.kq.metadata.record.MetadataRecord;
+import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirroredTopic;
-import java.util.Optional;
-import io.kq.metadata.image.PartitionImage;
-import java.nio.file.Path;
-import io.kq.broker.tiering.PointPins;
-import io.kq.runtime.RandomSource;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
-import io.kq.runtime.Seeds;
-import java.util.Set;
-import io.kq.metadata.group.ShareStart;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.kq.log.remote.format.TierKeys;
 import io.kq.protocol.tier.TierPointer;
-import io.kq.protocol.TopicIdPartition;
+import io.kq.runtime.ManualClock;
+import io.kq.runtime.RandomSource;
+import io.kq.runtime.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A queue, a mirror, the backup and a lagging replica hold one partition that is both compacted and
- * expired. A plain list of its records judges each removal.
- * {@code -Dkq.seed=N} repeats a seed.
+ * expired. A plain list of its records judges each removal. {@code -Dkq.seed=N} repeats a seed.
  */
 @ExtendWith(QuietLog.class)
 class FourHoldersSimulationTest {
@@ -65,9 +65,13 @@ class FourHoldersSimulationTest {
     private final Set<String> reached = new TreeSet<>();
 
     @Test
-    void aRecordGoesOnlyWhenItsPolicyAndEveryHolderAllow(@TempDir Path directory) throws IOException {
+    void aRecordGoesOnlyWhenItsPolicyAndEveryHolderAllow(@TempDir Path directory)
+            throws IOException {
         Long only = Long.getLong("kq.seed");
-        for (long seed : only != null ? new long[] {only} : LongStream.range(0, Math.max(5, Seeds.count(25))).toArray()) {
+        for (long seed :
+                only != null
+                        ? new long[] {only}
+                        : LongStream.range(0, Math.max(5, Seeds.count(25))).toArray()) {
             try (Run run = new Run(directory.resolve("seed-" + seed), RandomSource.seeded(seed))) {
                 for (int i = 0; i < 150; i++) {
                     run.step();
@@ -78,7 +82,15 @@ class FourHoldersSimulationTest {
             }
         }
         if (only == null) {
-            assertThat(reached).contains("expired", "superseded", "tombstone", "SHARE_GROUP", "MIRROR", "BACKUP", "REPLICA");
+            assertThat(reached)
+                    .contains(
+                            "expired",
+                            "superseded",
+                            "tombstone",
+                            "SHARE_GROUP",
+                            "MIRROR",
+                            "BACKUP",
+                            "REPLICA");
         }
     }
 
@@ -103,12 +115,29 @@ class FourHoldersSimulationTest {
             List<MetadataRecord> first =
                     List.of(
                             new ClusterCreated("holds", clock.epochMillis(), 1, 0),
-                            new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_6),
-                            new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6),
-                            new GroupConfigChanged(SimulatedQueue.GROUP, "share.delivery.delay.ms", Optional.of("0")),
-                            new BrokerConfigChanged(BrokerConfigChanged.ALL, "remote.backup.enable", Optional.of("true")),
-                            new BrokerConfigChanged(BrokerConfigChanged.ALL, "remote.backup.compaction.wait", Optional.of("" + BACKUP_WAIT)));
-            this.node = new SimulatedNode(ImageRecords.restore(first, 1, 1), new MemoryObjectStore(), Files.createDirectory(home), clock, random);
+                            new FeatureLevelChanged(
+                                    FeatureLevel.METADATA, FeatureLevel.METADATA_0_6),
+                            new FeatureLevelChanged(
+                                    FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6),
+                            new GroupConfigChanged(
+                                    SimulatedQueue.GROUP,
+                                    "share.delivery.delay.ms",
+                                    Optional.of("0")),
+                            new BrokerConfigChanged(
+                                    BrokerConfigChanged.ALL,
+                                    "remote.backup.enable",
+                                    Optional.of("true")),
+                            new BrokerConfigChanged(
+                                    BrokerConfigChanged.ALL,
+                                    "remote.backup.compaction.wait",
+                                    Optional.of("" + BACKUP_WAIT)));
+            this.node =
+                    new SimulatedNode(
+                            ImageRecords.restore(first, 1, 1),
+                            new MemoryObjectStore(),
+                            Files.createDirectory(home),
+                            clock,
+                            random);
             node.metadata.create(SimulatedQueue.STATE_TOPIC, Map.of("retention.ms", "-1"), true);
             node.metadata.create(
                     TOPIC,
@@ -120,7 +149,16 @@ class FourHoldersSimulationTest {
                             "segment.bytes", "4096"),
                     false);
             this.id = node.metadata.id(TOPIC);
-            MirroredTopic failedOver = new MirroredTopic(id.topicId(), "east", "source", 0, 0, false, MirroredTopic.State.FAILED_OVER, List.of(0L));
+            MirroredTopic failedOver =
+                    new MirroredTopic(
+                            id.topicId(),
+                            "east",
+                            "source",
+                            0,
+                            0,
+                            false,
+                            MirroredTopic.State.FAILED_OVER,
+                            List.of(0L));
             node.metadata.apply(List.of(new MirrorChanged(failedOver)));
             this.queue = new SimulatedQueue(node, new ShareStart(1, 0));
             node.run(Duration.ofSeconds(1));
@@ -149,19 +187,35 @@ class FourHoldersSimulationTest {
             Job job = new Job(written.size(), random.nextInt(8), random.nextInt(4) == 0, now);
             List<BatchRecord.Header> headers =
                     random.nextInt(12) == 0
-                            ? List.of(new BatchRecord.Header(DeliveryTime.HEADER, DeliveryTime.format(now + random.nextInt(20) * HOUR)))
+                            ? List.of(
+                                    new BatchRecord.Header(
+                                            DeliveryTime.HEADER,
+                                            DeliveryTime.format(now + random.nextInt(20) * HOUR)))
                             : List.of();
             RecordBatchBuilder batch = new RecordBatchBuilder(0);
-            batch.append(now, new byte[] {(byte) job.key()}, job.tombstone() ? null : new byte[1_500], headers);
+            batch.append(
+                    now,
+                    new byte[] {(byte) job.key()},
+                    job.tombstone() ? null : new byte[1_500],
+                    headers);
             written.add(job);
             present.add(job);
             unfinished.add(job.offset());
-            node.append(TOPIC, BatchBytes.of(batch.build(CompressionCodec.NONE)), AppendOrigin.PRODUCER);
+            node.append(
+                    TOPIC,
+                    BatchBytes.of(batch.build(CompressionCodec.NONE)),
+                    AppendOrigin.PRODUCER);
         }
 
         private void setMirrorHold(boolean holds) {
             MirrorNote note = CleanupHold.note(node.metadata.image().topic(TOPIC).orElseThrow());
-            node.metadata.apply(List.of(new MirrorChanged(holds ? note : new MirrorNote(note.mirror(), note.kind(), note.key(), ""))));
+            node.metadata.apply(
+                    List.of(
+                            new MirrorChanged(
+                                    holds
+                                            ? note
+                                            : new MirrorNote(
+                                                    note.mirror(), note.kind(), note.key(), ""))));
             mirrorHolds = holds;
             node.run(Duration.ZERO);
         }
@@ -169,19 +223,31 @@ class FourHoldersSimulationTest {
         private void setReplicaLag(boolean lags) {
             PartitionImage before = node.metadata.image().partition(id).orElseThrow();
             PartitionState after =
-                    new PartitionState(lags ? List.of(0, 1) : List.of(0), List.of(0), List.of(), 0, before.leaderEpoch(), before.partitionEpoch() + 1);
+                    new PartitionState(
+                            lags ? List.of(0, 1) : List.of(0),
+                            List.of(0),
+                            List.of(),
+                            0,
+                            before.leaderEpoch(),
+                            before.partitionEpoch() + 1);
             node.metadata.apply(List.of(new PartitionChanged(id.topicId(), 0, after)));
             replicaLags = lags;
             node.run(Duration.ZERO);
         }
 
         private void cutPoint() {
-            node.metadata.image().tiers().pointer(id).ifPresent(
-                    pointer -> {
-                        Map<TierKeys, TierPointer> point = Map.of(TierKeys.of(id, pointer), pointer);
-                        node.tiering.setPins(new PointPins(point, point, List.of(), List.of(), false));
-                        pointEnd = pointer.endOffset();
-                    });
+            node.metadata
+                    .image()
+                    .tiers()
+                    .pointer(id)
+                    .ifPresent(
+                            pointer -> {
+                                Map<TierKeys, TierPointer> point =
+                                        Map.of(TierKeys.of(id, pointer), pointer);
+                                node.tiering.setPins(
+                                        new PointPins(point, point, List.of(), List.of(), false));
+                                pointEnd = pointer.endOffset();
+                            });
         }
 
         /** The cleaner acts on the responses to its previous round. */
@@ -190,11 +256,15 @@ class FourHoldersSimulationTest {
             node.compact();
             node.run(Duration.ofSeconds(1));
             node.compact();
-            node.registry.holds().status().forEach(status -> reached.add(status.hold().kind().name()));
+            node.registry
+                    .holds()
+                    .status()
+                    .forEach(status -> reached.add(status.hold().kind().name()));
         }
 
         private void judgeRemovals() throws IOException {
-            Set<Long> left = node.read(TOPIC).stream().map(BatchRecord::offset).collect(Collectors.toSet());
+            Set<Long> left =
+                    node.read(TOPIC).stream().map(BatchRecord::offset).collect(Collectors.toSet());
             for (Job job : present) {
                 if (!left.contains(job.offset())) {
                     judgeRemoval(job);
@@ -205,18 +275,25 @@ class FourHoldersSimulationTest {
 
         private void judgeRemoval(Job job) {
             assertThat(mirrorHolds).as("the mirror's hold when %s went", job).isFalse();
-            assertThat(unfinished.headSet(job.offset(), true)).as("unfinished jobs up to %s", job).isEmpty();
+            assertThat(unfinished.headSet(job.offset(), true))
+                    .as("unfinished jobs up to %s", job)
+                    .isEmpty();
             long ageMillis = node.clock.epochMillis() - job.sentMillis();
             if (ageMillis > RETENTION) {
                 reached.add("expired");
                 return;
             }
 
-            assertThat(job.offset() < pointEnd || ageMillis >= BACKUP_WAIT).as("the backup has let go of %s", job).isTrue();
-            if (written.stream().anyMatch(later -> later.key() == job.key() && later.offset() > job.offset())) {
+            assertThat(job.offset() < pointEnd || ageMillis >= BACKUP_WAIT)
+                    .as("the backup has let go of %s", job)
+                    .isTrue();
+            if (written.stream()
+                    .anyMatch(later -> later.key() == job.key() && later.offset() > job.offset())) {
                 reached.add("superseded");
             } else {
-                assertThat(job.tombstone()).as("%s, the last of its key, is a tombstone", job).isTrue();
+                assertThat(job.tombstone())
+                        .as("%s, the last of its key, is a tombstone", job)
+                        .isTrue();
                 assertThat(replicaLags).as("a lagging replica when %s went", job).isFalse();
                 reached.add("tombstone");
             }

@@ -3,7 +3,6 @@ package io.kq.broker.restore;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.partition.LogHolds;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.share.QueueHolds;
 import io.kq.log.producer.AppendOrigin;

@@ -103,8 +103,9 @@ final class SimulatedQueue implements QueueHolds.Directory {
                                 budget(Store.SHARE_PARTITIONS),
                                 disk,
                                 disk));
-        node.registry.holds().add(
-                new QueueHolds(partitions, this, node.metadata::image, () -> holdMillis));
+        node.registry
+                .holds()
+                .add(new QueueHolds(partitions, this, node.metadata::image, () -> holdMillis));
     }
 
     private static ShareGroupConfig config(boolean hasDeadLetters) {

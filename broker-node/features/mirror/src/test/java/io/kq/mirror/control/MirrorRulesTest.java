@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.partition.MirrorHolds;
-import io.kq.broker.partition.TopicSettings;
 import io.kq.metadata.decision.MetadataOperation;
 import io.kq.mirror.source.AccessSettings;
 import io.kq.protocol.TopicIdPartition;

@@ -3,8 +3,8 @@ package io.kq.mirror.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.partition.MirrorHolds;
 import io.kq.broker.partition.CleanupHold;
+import io.kq.broker.partition.MirrorHolds;
 import io.kq.broker.partition.SourceHold;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.log.retention.RetentionPolicy;
@@ -351,7 +351,10 @@ class StaleConfigsTest {
                 policy ->
                         policy.retentionMillis() >= 0 ? 100 : policy.retentionBytes() >= 0 ? 10 : 0;
         TopicImage topic = west.topic("events");
-        RetentionPolicy policy = CleanupHold.applies(topic, west.image()) ? RetentionPolicy.keepAll() : TopicSettings.BUILT_IN.retention(topic);
+        RetentionPolicy policy =
+                CleanupHold.applies(topic, west.image())
+                        ? RetentionPolicy.keepAll()
+                        : TopicSettings.BUILT_IN.retention(topic);
         return Math.min(
                 log.applyAsLong(policy),
                 SourceHold.of(new TopicIdPartition(topic.id(), 0), policy, west.image())

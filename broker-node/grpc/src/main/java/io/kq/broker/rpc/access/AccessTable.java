@@ -37,7 +37,6 @@ import static io.kq.broker.request.Operation.PRODUCE;
 import static io.kq.broker.request.Operation.REMOVE_MEMBERS;
 import static io.kq.broker.request.Operation.SEND_TRANSACTION_OFFSETS;
 
-import io.kq.v1.DescribeHoldsRequest;
 import io.grpc.MethodDescriptor;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.Resource;
@@ -53,6 +52,7 @@ import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.DeleteGroupRequest;
 import io.kq.v1.DeleteTopicRequest;
+import io.kq.v1.DescribeHoldsRequest;
 import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.DescribeTransactionRequest;
 import io.kq.v1.GetGroupRequest;
@@ -133,7 +133,10 @@ final class AccessTable {
                 ReplicaServiceGrpc.getDescribeTiersMethod(),
                 DESCRIBE_TOPICS,
                 DescribeTiersRequest::getTopic);
-        topic(ReplicaServiceGrpc.getDescribeHoldsMethod(), DESCRIBE_TOPICS, DescribeHoldsRequest::getTopic);
+        topic(
+                ReplicaServiceGrpc.getDescribeHoldsMethod(),
+                DESCRIBE_TOPICS,
+                DescribeHoldsRequest::getTopic);
         cluster(ReplicaServiceGrpc.getListReplicasMethod(), DESCRIBE_CLUSTER);
 
         cluster(LogServiceGrpc.getWriteAbortMarkerMethod(), ALTER_CLUSTER);

@@ -1,16 +1,16 @@
 package io.kq.broker.rpc.admin;
 
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.Resource;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.DescribeHoldsResponse;
 import io.kq.v1.PartitionHold;
-import io.kq.broker.request.Resource;
-import io.kq.broker.partition.Hold;
 import java.util.Comparator;
-import io.kq.protocol.ErrorCode;
-import io.kq.broker.partition.HoldStatus;
-import java.util.stream.IntStream;
 import java.util.List;
-import io.kq.protocol.rpc.RejectionCodec;
-import io.kq.broker.request.RequestContext;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The response to a DescribeHolds request. */
@@ -21,12 +21,20 @@ record HoldPages(PartitionPage page, RequestContext context) {
         Stream<PartitionHold> own =
                 led.stream()
                         .filter(status -> status.id().topicId().equals(page.topic().id()))
-                        .filter(status -> page.first() <= status.id().partition() && status.id().partition() < page.end())
+                        .filter(
+                                status ->
+                                        page.first() <= status.id().partition()
+                                                && status.id().partition() < page.end())
                         .map(this::toProto);
         return DescribeHoldsResponse.newBuilder()
                 .addAllHolds(
-                        Stream.concat(own, others.stream().flatMap(other -> other.getHoldsList().stream()))
-                                .sorted(Comparator.comparingInt(PartitionHold::getPartition).thenComparingLong(PartitionHold::getOffset))
+                        Stream.concat(
+                                        own,
+                                        others.stream()
+                                                .flatMap(other -> other.getHoldsList().stream()))
+                                .sorted(
+                                        Comparator.comparingInt(PartitionHold::getPartition)
+                                                .thenComparingLong(PartitionHold::getOffset))
                                 .toList())
                 .setNextPartition(page.next())
                 .build();
@@ -38,7 +46,12 @@ record HoldPages(PartitionPage page, RequestContext context) {
         if (RejectionCodec.fromThrowable(failure).code() != ErrorCode.UNSUPPORTED) {
             IntStream.range(page.first(), page.end())
                     .filter(partition -> page.leader(partition) == leader)
-                    .forEach(partition -> response.addHoldsBuilder().setPartition(partition).setKind("unreported").setRelease("kq cluster health"));
+                    .forEach(
+                            partition ->
+                                    response.addHoldsBuilder()
+                                            .setPartition(partition)
+                                            .setKind("unreported")
+                                            .setRelease("kq cluster health"));
         }
         return response.build();
     }
@@ -71,16 +84,25 @@ record HoldPages(PartitionPage page, RequestContext context) {
         return switch (hold.kind()) {
             case SHARE_GROUP ->
                     hold.isKnown()
-                            ? "kq groups --delete-offsets " + option("--group", hold.name()) + " " + topic
+                            ? "kq groups --delete-offsets "
+                                    + option("--group", hold.name())
+                                    + " "
+                                    + topic
                             : "kq cluster health";
-            case UNCLAIMED_JOBS -> "kq configs --alter " + topic + " --add-config share.retention.holders=none";
-            case MIRROR -> "kq mirror " + (page.topic().isReadOnly() ? "describe " : "resume ") + hold.name();
+            case UNCLAIMED_JOBS ->
+                    "kq configs --alter " + topic + " --add-config share.retention.holders=none";
+            case MIRROR ->
+                    "kq mirror "
+                            + (page.topic().isReadOnly() ? "describe " : "resume ")
+                            + hold.name();
             case BACKUP, REPLICA, UNCHECKED -> "kq cluster health";
         };
     }
 
     /** Quoted for a shell, because a group id can have any character. */
     private static String option(String name, String value) {
-        return value.matches("\\w[\\w.:-]*") ? name + " " + value : name + "='" + value.replace("'", "'\\''") + "'";
+        return value.matches("\\w[\\w.:-]*")
+                ? name + " " + value
+                : name + "='" + value.replace("'", "'\\''") + "'";
     }
 }

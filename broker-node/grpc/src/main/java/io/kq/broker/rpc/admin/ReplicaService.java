@@ -1,14 +1,11 @@
 package io.kq.broker.rpc.admin;
 
-import io.kq.v1.DescribeHoldsRequest;
-import io.kq.v1.DescribeHoldsResponse;
-import java.util.function.BiFunction;
-import io.kq.broker.partition.LogHolds;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
+import io.kq.broker.partition.LogHolds;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ClusterAdmin;
 import io.kq.broker.request.log.PartitionRef;
@@ -21,6 +18,8 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.v1.DescribeHoldsRequest;
+import io.kq.v1.DescribeHoldsResponse;
 import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.DescribeTiersResponse;
 import io.kq.v1.ListProducersRequest;
@@ -34,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** The gRPC service for what one broker stores. A request about another broker is forwarded. */
 public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplBase {
@@ -55,8 +55,8 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
             Producers producers,
             Forwarder forwarder,
             Optional<TieredStorage> tiered,
- LogHolds holds) {
- this.holds = holds;
+            LogHolds holds) {
+        this.holds = holds;
         this.tiered = tiered;
         this.nodeId = nodeId;
         this.metadata = metadata;
@@ -84,36 +84,59 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
     }
 
     @Override
-    public void describeHolds(DescribeHoldsRequest request, StreamObserver<DescribeHoldsResponse> observer) {
+    public void describeHolds(
+            DescribeHoldsRequest request, StreamObserver<DescribeHoldsResponse> observer) {
         Answers.unary(observer, () -> holds(Access.current().context(), request), page -> page);
     }
 
-    private CompletableFuture<DescribeTiersResponse> tiers(RequestContext context, DescribeTiersRequest request) {
+    private CompletableFuture<DescribeTiersResponse> tiers(
+            RequestContext context, DescribeTiersRequest request) {
         TierPages pages = TierPages.of(request, metadata.image());
-        return askLeaders(context, pages.page(), ReplicaServiceGrpc.getDescribeTiersMethod(), request,
+        return askLeaders(
+                        context,
+                        pages.page(),
+                        ReplicaServiceGrpc.getDescribeTiersMethod(),
+                        request,
                         (leader, failure) -> DescribeTiersResponse.getDefaultInstance())
                 .thenApply(others -> pages.response(pages.own(tiered), others));
     }
 
-    private CompletableFuture<DescribeHoldsResponse> holds(RequestContext context, DescribeHoldsRequest request) {
+    private CompletableFuture<DescribeHoldsResponse> holds(
+            RequestContext context, DescribeHoldsRequest request) {
         PartitionPage page =
-                PartitionPage.of(request.getTopic(), request.getFirstPartition(), request.getPartitionCount(), metadata.image());
+                PartitionPage.of(
+                        request.getTopic(),
+                        request.getFirstPartition(),
+                        request.getPartitionCount(),
+                        metadata.image());
         HoldPages pages = new HoldPages(page, context);
-        return askLeaders(context, page, ReplicaServiceGrpc.getDescribeHoldsMethod(), request, pages::unreported)
+        return askLeaders(
+                        context,
+                        page,
+                        ReplicaServiceGrpc.getDescribeHoldsMethod(),
+                        request,
+                        pages::unreported)
                 .thenApply(others -> pages.response(holds.status(), others));
     }
 
     /** A leader that does not respond affects only its own part, which the fallback replaces. */
     private <Q, A> CompletableFuture<List<A>> askLeaders(
-            RequestContext context, PartitionPage page, MethodDescriptor<Q, A> method, Q request, BiFunction<Integer, Throwable, A> fallback) {
+            RequestContext context,
+            PartitionPage page,
+            MethodDescriptor<Q, A> method,
+            Q request,
+            BiFunction<Integer, Throwable, A> fallback) {
         Duration timeout = context.timeLeft(FORWARD_TIMEOUT).dividedBy(2);
         List<CompletableFuture<A>> others =
                 page.leaders().stream()
                         .filter(leader -> leader != nodeId && !context.isForwarded())
-                        .map(leader ->
-                                forwarder.send(leader, method, request, timeout, context)
-                                        .orElseGet(() -> failedFuture(unreachable(leader)))
-                                        .exceptionally(failure -> fallback.apply(leader, failure)))
+                        .map(
+                                leader ->
+                                        forwarder
+                                                .send(leader, method, request, timeout, context)
+                                                .orElseGet(() -> failedFuture(unreachable(leader)))
+                                                .exceptionally(
+                                                        failure -> fallback.apply(leader, failure)))
                         .toList();
         return CompletableFuture.allOf(others.toArray(CompletableFuture[]::new))
                 .thenApply(done -> others.stream().map(CompletableFuture::join).toList());
@@ -168,6 +191,7 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
     }
 
     private static RejectedException unreachable(int brokerId) {
-        return new RejectedException(ErrorCode.UNREACHABLE, "broker " + brokerId + " is unreachable");
+        return new RejectedException(
+                ErrorCode.UNREACHABLE, "broker " + brokerId + " is unreachable");
     }
 }

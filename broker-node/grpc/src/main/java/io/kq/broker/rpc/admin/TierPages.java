@@ -1,12 +1,8 @@
 package io.kq.broker.rpc.admin;
 
-import io.kq.broker.rpc.PageToken;
 import io.kq.broker.tiering.TierStatus;
 import io.kq.broker.tiering.TieredStorage;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.TopicImage;
-import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.v1.DescribeTiersRequest;
@@ -17,15 +13,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** The response to a DescribeTiers request. */
 record TierPages(MetadataImage image, PartitionPage page) {
 
     static TierPages of(DescribeTiersRequest request, MetadataImage image) {
         PartitionPage page =
-                PartitionPage.of(request.getTopic(), request.getFirstPartition(), request.getPartitionCount(), image);
-        return new TierPages(image, image.hasTier(page.topic()) ? page : new PartitionPage(page.topic(), 0, 0));
+                PartitionPage.of(
+                        request.getTopic(),
+                        request.getFirstPartition(),
+                        request.getPartitionCount(),
+                        image);
+        return new TierPages(
+                image, image.hasTier(page.topic()) ? page : new PartitionPage(page.topic(), 0, 0));
     }
 
     /** What this node knows of the partitions that it leads. */

@@ -215,10 +215,14 @@ class ScheduledJobsIT {
                 .singleElement()
                 .satisfies(
                         hold -> {
-                            assertThat(hold.kind() + " " + hold.name()).isEqualTo("share_group undelayed");
+                            assertThat(hold.kind() + " " + hold.name())
+                                    .isEqualTo("share_group undelayed");
                             assertThat(hold.offset()).hasValue(0);
                             assertThat(hold.bytes()).isBetween((long) LARGE, LARGE + 200L);
-                            assertThat(hold.release()).isEqualTo("kq groups --delete-offsets --group undelayed --topic undelayed");
+                            assertThat(hold.release())
+                                    .isEqualTo(
+                                            "kq groups --delete-offsets --group undelayed --topic"
+                                                    + " undelayed");
                         });
 
         kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();

@@ -1,6 +1,5 @@
 package io.kq.broker.console.rpc;
 
-import io.kq.v1.DescribeHoldsRequest;
 import static io.kq.broker.console.rpc.Route.get;
 import static io.kq.broker.console.rpc.Route.post;
 
@@ -13,6 +12,7 @@ import io.kq.v1.CreatePartitionsRequest;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.DeleteTopicRequest;
 import io.kq.v1.DescribeConfigsRequest;
+import io.kq.v1.DescribeHoldsRequest;
 import io.kq.v1.DescribeTiersRequest;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTopicResponse;
