@@ -114,7 +114,8 @@ public final class RecordSize {
 
         @Override
         public Integer onClusterCreated(ClusterCreated record) {
-            return text(record.clusterId()) + 3 * NUMBER;
+            int termBytes = SMALL_NUMBER + 3 * NUMBER;
+            return text(record.clusterId()) + 3 * NUMBER + termBytes * record.terms().size();
         }
 
         @Override

@@ -86,7 +86,8 @@ final class SampleRecords {
     static List<MetadataRecord> all() {
         List<MetadataRecord> all = new ArrayList<>();
         all.add(new ClusterCreated("cluster-\u00e9\u4e2d", HUGE, Integer.MAX_VALUE, HUGE));
-        all.add(new ClusterCreated("c", 1, 1, HUGE, List.of(new ControllerTerm(7, HUGE, 9))));
+        ControllerTerm term = new ControllerTerm(7, HUGE, 9);
+        all.add(new ClusterCreated("c", 1, 1, HUGE, List.of(term, term, term, term, term)));
         all.add(new FeatureLevelChanged("metadata.version", 1));
         all.add(broker("rack-1", 3));
         all.add(broker("", 0));
