@@ -93,8 +93,8 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private boolean straysDeleted;
 
-    /** An image has shown this process as registered; of the loop. */
-    private boolean begun;
+    /** An image has shown this process as registered, and is not rolled back. Set by the loop. */
+    private volatile boolean begun;
 
     /**
      * Starts to follow the image.
@@ -304,8 +304,8 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /** The partitions here that are to be compacted, as they are now. Any thread; may block. */
     public List<CompactedPartition> compacted() {
-        // An earlier image may lack the groups that hold records.
-        if (!showsThisProcess()) {
+        // An earlier or rolled-back image may lack the groups that hold records.
+        if (!begun || !showsThisProcess()) {
             return List.of();
         }
         return hosted.entrySet().stream()

@@ -14,6 +14,7 @@ import io.kq.broker.partition.ack.Offer;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
+import io.kq.broker.partition.files.SeenMetadata;
 import io.kq.broker.partition.follower.Follower;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.log.LogConfig;
@@ -25,6 +26,8 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -257,6 +260,45 @@ class PartitionRegistryTest {
         eventually("stray set aside", () -> !store.partitions().contains(stray));
         assertThat(store.strays()).hasSize(1);
         assertThat(store.partitions()).hasSize(2);
+    }
+
+    @Test
+    void compactsNothingByMetadataThatItHasRefused() {
+        TopicIdPartition id =
+                new TopicIdPartition(
+                        metadata.topic("t", Map.of("cleanup.policy", "compact"), 1), 0);
+        eventually("compacted", () -> registry.compacted().size() == 1);
+        registry.close();
+        CompletableFuture<String> refusal = new CompletableFuture<>();
+        DiskHistory newerDisks =
+                new DiskHistory() {
+                    @Override
+                    public List<SeenMetadata> read() {
+                        return List.of(new SeenMetadata(1_000, Optional.empty(), Set.of(), false));
+                    }
+
+                    @Override
+                    public void onRollback(String evidence) {
+                        refusal.complete(evidence);
+                    }
+                };
+        Outside usual = NoOtherNodes.outside();
+        registry =
+                newProcess(
+                        new Outside(
+                                usual.leaders(),
+                                usual.controller(),
+                                usual.core(),
+                                usual.memories(),
+                                newerDisks,
+                                usual.tiers(),
+                                usual.threads()));
+        eventually("log opened", () -> registry.logOf(id).isPresent());
+
+        registry.registered(40);
+        eventually("refused", refusal::isDone);
+
+        assertThat(registry.compacted()).isEmpty();
     }
 
     @Test
