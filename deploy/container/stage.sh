@@ -13,7 +13,7 @@ rm -f "$root"/opt/kq/lib/*.jsa # class archives of another Java
 chmod -R a+rX "$root/opt/kq"
 
 # Links and modes are set here, because a clone on Windows has neither.
-install -m 755 "$here"/{kq-{entrypoint,health,properties},nc,cub,kafka-storage,{kafka,zookeeper}-server-start} "$root/usr/local/bin"
+install -m 755 "$here"/{kq-{entrypoint,health,properties},nc,cub,sed,kafka-storage,{kafka,zookeeper}-server-start} "$root/usr/local/bin"
 install -m 644 "$here/development.properties" "$root/usr/local/share/kq"
 
 # The rest has the paths of Apache's, Bitnami's and Confluent's images.

@@ -49,7 +49,7 @@ class SampleFilesIT {
     }
 
     private void script(String text) throws Exception {
-        String line = "cd \"$0\"; A=" + AUTHORIZER + "; " + text;
+        String line = "cd \"$0\"; PATH=$PWD/usr/local/bin:$PATH; A=" + AUTHORIZER + "; " + text;
         Run unused = Distribution.run(Map.of(), List.of("bash", "-c", line, root.toString()));
     }
 
@@ -91,6 +91,7 @@ class SampleFilesIT {
                 "sed -i \"/^log.dirs/a $A\" opt/kafka/config/kraft/server.properties",
                 "sed -i \"s/^#authorizer.*/$A/\" opt/kafka/config/server.properties",
                 "sed -i s/a/a/ etc/kafka/docker/server.properties",
+                "cd opt/bitnami/kafka/config; sed -i \"s/^#authorizer.*/$A/\" server.properties",
                 "echo super.users=User:a >> etc/kafka/server.properties",
                 "echo $A > opt/bitnami/kafka/config/kraft/broker.properties",
                 "echo $A >> opt/bitnami/kafka/config/server.properties.original",
