@@ -2,6 +2,7 @@ package io.kq.system.operations;
 
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.client.KqAdmin;
 import io.kq.protocol.mirror.MirrorCommand;
@@ -274,7 +275,10 @@ final class MirrorOperations implements AutoCloseable {
             committed.addAll(sendToAll(moved, "moved"));
         }
         assertThat(readAll()).isEqualTo(committed.stream().sorted().toList());
-        run(new MirrorCommand.Delete(false)).join();
+        assertThatThrownBy(() -> run(new MirrorCommand.Delete(false)).join())
+                .as("with a promoted topic, while the source is down")
+                .hasMessageContaining("Cannot check the source for late writes");
+        run(new MirrorCommand.Delete(false, true)).join();
     }
 
     /** Returns when the command has run for a second. */
