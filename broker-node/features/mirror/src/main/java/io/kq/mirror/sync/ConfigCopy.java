@@ -151,11 +151,18 @@ record ConfigCopy(Map<String, String> configs, List<String> unsupported) {
             }
             if (wanted != null) {
                 edits.add(ConfigEdit.set(key, wanted));
-            } else if (source.values().containsKey(key)) {
+            } else if (knows(source, config)) {
                 edits.add(ConfigEdit.delete(key));
             }
         }
         return edits;
+    }
+
+    /** kq lists a topic's hold only where it is set, but the holders on every topic with jobs. */
+    private static boolean knows(SourceAdmin.Configs source, TopicConfig config) {
+        return source.values().containsKey(config.key())
+                || (config == TopicConfig.SHARE_RETENTION_HOLD_MS
+                        && source.values().containsKey(TopicConfig.SHARE_RETENTION_HOLDERS.key()));
     }
 
     /**

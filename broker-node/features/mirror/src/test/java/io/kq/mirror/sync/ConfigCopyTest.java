@@ -70,4 +70,18 @@ class ConfigCopyTest {
         assertThat(copy.edits(SOURCE, current, true))
                 .containsExactly(ConfigEdit.delete("segment.ms"));
     }
+
+    @Test
+    void aHoldThatATopicWithJobsNoLongerSetsIsRemoved() {
+        String holders = "origin=a@1,hold.ms=5,group=workers";
+        SourceAdmin.Configs source =
+                new SourceAdmin.Configs(Map.of("share.retention.holders", holders), Set.of());
+        Map<String, String> current =
+                Map.of("share.retention.holders", holders, "share.retention.hold.ms", "-1");
+
+        assertThat(ConfigCopy.of(source, Map.of()).edits(source, current, false))
+                .containsExactly(ConfigEdit.delete("share.retention.hold.ms"));
+        assertThat(copy.edits(SOURCE, current, false))
+                .doesNotContain(ConfigEdit.delete("share.retention.hold.ms"));
+    }
 }

@@ -95,6 +95,10 @@ final class ConfigCodes {
      * that copy topics to it see them only on topics that set them.
      */
     static boolean isListedForTopic(ConfigEntry entry) {
+        if (entry.name().equals(TopicConfig.SHARE_RETENTION_HOLDERS.key())) {
+            // Its source is always the default.
+            return !TopicConfig.SHARE_RETENTION_HOLDERS.defaultValue().equals(entry.value());
+        }
         return entry.source() == Source.TOPIC
                 || TopicConfig.of(entry.name()).filter(ConfigCodes::isUnknownToKafka).isEmpty();
     }
@@ -103,6 +107,7 @@ final class ConfigCodes {
         return config == TopicConfig.FLUSH
                 || config == TopicConfig.MESSAGE_DOWNCONVERSION_ENABLE
                 || config == TopicConfig.REMOTE_BACKUP_ENABLE
+                || config == TopicConfig.SHARE_RETENTION_HOLD_MS
                 || SINCE_KAFKA_4_4.contains(config)
                 || SchemaRules.CONFIGS.contains(config);
     }

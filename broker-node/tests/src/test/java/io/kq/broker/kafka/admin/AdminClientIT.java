@@ -298,8 +298,13 @@ class AdminClientIT {
         assertThat(configs(topic).get("flush")).isNull();
         assertThat(configs(topic).get("value.schema.validation")).isNull();
         assertThat(configs(topic).get("key.subject.name.strategy")).isNull();
+        assertThat(configs(topic).get("share.retention.hold.ms")).isNull();
+        assertThat(configs(topic).get("share.retention.holders")).isNull();
         alter(topic, OpType.SET, "flush", "fsync").get();
         assertThat(configs(topic).get("flush").value()).isEqualTo("fsync");
+        // A mirror reads it from this list.
+        alter(topic, OpType.SET, "share.retention.holders", "none").get();
+        assertThat(configs(topic).get("share.retention.holders").value()).isEqualTo("none");
     }
 
     @Test
