@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the records of one partition from overtaking their schemas. A batch passes if this cluster
- * has its schema ids, so a registry's outage delays only the records with new schemas.
+ * has its schema ids, so a registry's outage stops only the records with new schemas.
  *
  * <p>Other bytes can look like an id. But a producer registers a schema before it uses it, so a
  * complete poll of the registry clears all offsets that the source had before the poll began. Those
  * pass unread, which also keeps a backlog from being decompressed.
  *
- * <p>Any header may hold an id, so a batch with headers waits for such a poll too. It passes
- * without one only in an outage: a record that is never copied is worse than one whose schema comes
- * late.
+ * <p>Any key, value or header may hold an id in another format, so a batch that has one without
+ * Confluent's waits for such a poll too. It passes without one only in an outage: a record that is
+ * never copied is worse than one whose schema comes late.
  *
  * <p>It has no clock, thread or connection. One thread at a time.
  */

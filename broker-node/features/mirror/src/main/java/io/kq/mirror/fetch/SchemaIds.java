@@ -8,7 +8,6 @@ import io.kq.protocol.record.RecordReader;
 import io.kq.schema.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +25,8 @@ record SchemaIds(IntPredicate known, int plainBytesMax) {
     /** A record may name a schema in a format other than Confluent's. Real ids start at 1. */
     static final int POSSIBLE = 0;
 
-    private static final Set<String> CONFLUENT_HEADERS =
-            Set.of("__key_schema_id", "__value_schema_id");
+    private static final String KEY_HEADER = "__key_schema_id";
+    private static final String VALUE_HEADER = "__value_schema_id";
 
     /** A missing id or {@link #UNREADABLE}; otherwise {@link #POSSIBLE} or empty. */
     OptionalInt firstMissing(BatchBytes batch) {
@@ -52,13 +51,19 @@ record SchemaIds(IntPredicate known, int plainBytesMax) {
 
     private OptionalInt missing(RecordReader record) {
         RecordBytes bytes = record.bytes();
-        OptionalInt missing = stronger(inPrefix(bytes.key()), inPrefix(bytes.value()));
+        OptionalInt key = inPrefix(bytes.key());
+        OptionalInt value = inPrefix(bytes.value());
+        OptionalInt other = OptionalInt.empty();
         if (record.headerCount() > 0) {
             for (BatchRecord.Header header : record.headers()) {
-                missing = stronger(missing, inHeader(header));
+                switch (header.key()) {
+                    case KEY_HEADER -> key = inHeader(header, key);
+                    case VALUE_HEADER -> value = inHeader(header, value);
+                    default -> other = OptionalInt.of(POSSIBLE);
+                }
             }
         }
-        return missing;
+        return stronger(stronger(key, value), other);
     }
 
     private static OptionalInt stronger(OptionalInt first, OptionalInt second) {
@@ -70,18 +75,14 @@ record SchemaIds(IntPredicate known, int plainBytesMax) {
             return OptionalInt.empty();
         }
         int id = WireFormat.schemaId(field, 0, field.limit());
-        if (id > 0) {
-            return unlessKnown(id);
-        }
-        // An id of 8 bytes follows a 0, and a GUID a 1. A number from LongSerializer is shorter.
-        boolean framed = field.limit() > Long.BYTES && (field.get(0) == 0 || field.get(0) == 1);
-        return framed ? OptionalInt.of(POSSIBLE) : OptionalInt.empty();
+        return id > 0 ? unlessKnown(id) : OptionalInt.of(POSSIBLE);
     }
 
-    private OptionalInt inHeader(BatchRecord.Header header) {
+    /** Confluent's header tells the format of its field, but does not excuse a missing id. */
+    private OptionalInt inHeader(BatchRecord.Header header, OptionalInt inField) {
         byte[] value = header.value();
-        if (value == null || !CONFLUENT_HEADERS.contains(header.key())) {
-            return OptionalInt.of(POSSIBLE);
+        if (value == null || inField.orElse(POSSIBLE) != POSSIBLE) {
+            return inField;
         }
         int id = WireFormat.schemaId(value);
         return id > 0 ? unlessKnown(id) : OptionalInt.of(UNREADABLE);

@@ -57,7 +57,7 @@ class LocalEntriesTest {
         mirrorOrders();
         east.log(orders).addAll(List.of("first", "second"));
         groups.forEach(group -> east.groups().commit(group, orders, 1, "", false));
-        mirror.fetchAll();
+        mirror.fetchAllAfterPoll();
         mirror.sync();
 
         groups.forEach(east.groups()::delete);

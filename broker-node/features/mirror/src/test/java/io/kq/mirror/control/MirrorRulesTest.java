@@ -58,7 +58,7 @@ class MirrorRulesTest {
 
     private MirrorTask create(MirrorSelection selection) {
         MirrorTask task = mirror.run(new MirrorCommand.Create(selection, false, true, false));
-        mirror.fetchAll();
+        mirror.fetchAllAfterPoll();
         mirror.sync();
         return task;
     }
@@ -245,7 +245,7 @@ class MirrorRulesTest {
         syncFully();
         source.write("cleanup.policy output", "delete");
         east.log(OUTPUT).add("kept");
-        mirror.fetchAll();
+        mirror.fetchAllAfterPoll();
 
         assertThat(
                         MirrorHolds.compactableEnd(
@@ -334,7 +334,7 @@ class MirrorRulesTest {
         east.log(INPUT).add("d");
         east.createTopic("new", Map.of());
 
-        mirror.fetchAll();
+        mirror.fetchAllAfterPoll();
         mirror.sync();
 
         assertThat(local.read())

@@ -123,6 +123,14 @@ final class SimulatedMirror implements Leaders {
         return Optional.of(loops);
     }
 
+    /** Also copies the records that wait for a poll of the registry. */
+    void fetchAllAfterPoll() {
+        fetchAll();
+        local.clock().advance(Duration.ofMillis(1));
+        pollSchemas();
+        fetchAll();
+    }
+
     void fetchAll() {
         Target.partitionsOf(target.topics()).forEach(this::fetch);
     }

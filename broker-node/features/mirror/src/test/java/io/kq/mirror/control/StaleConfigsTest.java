@@ -102,7 +102,7 @@ class StaleConfigsTest {
         source.write("retention.ms events", "9000");
         source.write("cleanup.policy table", "delete");
         east.log(new TopicPartition("table", 0)).addAll(List.of("a1", "a2"));
-        mirror.fetchAll();
+        mirror.fetchAllAfterPoll();
 
         List<String> warnings = failOverWithoutSource();
         mirror.changeController();

@@ -70,8 +70,8 @@ class SchemaGateTest {
                         1,
                         codec,
                         new SimpleRecord(1, framed(2), (byte[]) null),
-                        new SimpleRecord(1, TEXT, framed(3)));
-        BatchBytes later = batch(3, TEXT);
+                        new SimpleRecord(1, framed(2), framed(3)));
+        BatchBytes later = batch(3, framed(2));
 
         assertThat(admit(having(1), 4, known, mixed, later)).containsExactly(known);
         assertThat(gate.tryOpen(having(1, 3), NOW)).isFalse();
@@ -80,7 +80,7 @@ class SchemaGateTest {
     }
 
     @Test
-    void recordsWithoutAnIdNeverWait() {
+    void aMarkerNeverWaits() {
         BatchBytes marker =
                 BatchBytes.of(
                         MemoryRecords.withEndTransactionMarker(
@@ -92,15 +92,7 @@ class SchemaGateTest {
                                         new EndTransactionMarker(ControlRecordType.COMMIT, 70_000))
                                 .buffer());
 
-        assertThat(
-                        admit(
-                                having(),
-                                4,
-                                batch(0, TEXT),
-                                batch(1, number(42)),
-                                batch(2, new byte[4]),
-                                marker))
-                .hasSize(4);
+        assertThat(admit(having(), 4, marker)).hasSize(1);
     }
 
     @Test
@@ -116,7 +108,7 @@ class SchemaGateTest {
 
     @Test
     void aPollClearsTheWholeBacklogThatPrecededIt() {
-        assertThat(admit(having(), 100, batch(0, TEXT))).hasSize(1);
+        assertThat(admit(having(1), 100, batch(0, framed(1)))).hasSize(1);
 
         assertThat(admit(polledAt(NOW + 1), 101, batch(99, framed(9)), batch(100, framed(9))))
                 .hasSize(1);
@@ -174,13 +166,24 @@ class SchemaGateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"header, true", "long id, true", "guid prefix, true", "guid header, false"})
+    @CsvSource({
+        "header, true",
+        "long id, true",
+        "guid prefix, true",
+        "other prefix, true",
+        "text, true",
+        "number, true",
+        "guid header, false"
+    })
     void otherFormatsWaitForAPollUnlessThatIsOverdue(String format, boolean passesInOutage) {
         BatchBytes batch =
                 switch (format) {
                     case "header" -> withHeader(0, "apicurio.value.globalId", number(9));
                     case "long id" -> batch(0, ByteBuffer.allocate(12).putLong(1, 9).array());
                     case "guid prefix" -> batch(0, guid());
+                    case "other prefix" -> batch(0, new byte[] {3, 0, 0, 0, 8, 1});
+                    case "text" -> batch(0, "{\"schemaId\":8}".getBytes(UTF_8));
+                    case "number" -> batch(0, number(42));
                     default -> withHeader(0, "__key_schema_id", guid());
                 };
         long later = NOW + Duration.ofSeconds(6).toNanos();
@@ -228,7 +231,7 @@ class SchemaGateTest {
 
         assertThat(gate.fetchBytesMax(0)).isEqualTo(101 * first.sizeBytes());
 
-        admit(having(), 101, batch(100, TEXT));
+        admit(having(1), 101, batch(100, framed(1)));
         assertThat(gate.fetchBytesMax(101)).isEqualTo(Integer.MAX_VALUE);
     }
 }
