@@ -4,10 +4,9 @@ import io.kq.log.producer.ProducerState.LastMarker;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
 
@@ -18,6 +17,9 @@ import java.util.zip.CRC32C;
  *
  * <p>Version 2 adds each producer's last marker, and the transactions after the producers. Only a
  * log with transactions uses it, so a node that predates them can read all others.
+ *
+ * <p>In both versions, the batches' fingerprints come last before the CRC, in the order of the
+ * batches. Releases before 0.6.0 neither write them nor read that far.
  */
 public final class ProducerSnapshotCodec {
 
@@ -36,7 +38,11 @@ public final class ProducerSnapshotCodec {
 
     public static byte[] encode(ProducerSnapshot snapshot) {
         boolean transactional = snapshot.hasTransactions();
-        int size = FRAME_BYTES;
+        SortedMap<Long, ProducerState> producers = new TreeMap<>(snapshot.producers());
+        List<SequencedBatch> batches =
+                producers.values().stream().flatMap(state -> state.lastBatches().stream()).toList();
+        boolean fingerprints = batches.stream().anyMatch(SequencedBatch::hasFingerprint);
+        int size = FRAME_BYTES + (fingerprints ? Long.BYTES * batches.size() : 0);
         if (transactional) {
             size += MARKER_BYTES * snapshot.producers().size();
             size += TransactionSnapshotCodec.sizeBytes(snapshot.transactions());
@@ -49,10 +55,12 @@ public final class ProducerSnapshotCodec {
                 .put(transactional ? VERSION_TRANSACTIONS : VERSION)
                 .putLong(snapshot.offset());
         out.put((byte) (snapshot.forgetful() ? 1 : 0)).putInt(snapshot.producers().size());
-        new TreeMap<>(snapshot.producers())
-                .forEach((id, state) -> put(out, id, state, transactional));
+        producers.forEach((id, state) -> put(out, id, state, transactional));
         if (transactional) {
             TransactionSnapshotCodec.put(out, snapshot.transactions());
+        }
+        if (fingerprints) {
+            batches.forEach(batch -> out.putLong(batch.fingerprint()));
         }
         CRC32C crc = new CRC32C();
         crc.update(out.array(), 0, out.position());
@@ -93,12 +101,15 @@ public final class ProducerSnapshotCodec {
             long offset = in.getLong();
             boolean forgetful = in.get() != 0;
             int count = in.getInt();
-            Map<Long, ProducerState> producers = new HashMap<>();
+            SortedMap<Long, ProducerState> producers = new TreeMap<>();
             for (int i = 0; i < count; i++) {
                 producers.put(in.getLong(), get(in, transactional));
             }
             TransactionSnapshot transactions =
                     transactional ? TransactionSnapshotCodec.get(in) : TransactionSnapshot.NONE;
+            if (in.remaining() > Integer.BYTES) {
+                producers.replaceAll((id, state) -> withFingerprints(state, in));
+            }
             return Optional.of(new ProducerSnapshot(offset, forgetful, producers, transactions));
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {
             return Optional.empty();
@@ -111,10 +122,28 @@ public final class ProducerSnapshotCodec {
         int count = in.get();
         List<SequencedBatch> batches = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            batches.add(new SequencedBatch(in.getInt(), in.getInt(), in.getLong(), in.getLong()));
+            batches.add(getBatch(in));
         }
         LastMarker marker = transactional ? new LastMarker(in.getLong(), in.getInt()) : NO_MARKER;
         return new ProducerState(
                 epoch, batches, lastAppendMillis, marker.equals(NO_MARKER) ? null : marker);
+    }
+
+    private static SequencedBatch getBatch(ByteBuffer in) {
+        int baseSequence = in.getInt();
+        int lastSequence = in.getInt();
+        long baseOffset = in.getLong();
+        int offsetCount = (int) (in.getLong() - baseOffset);
+        return new SequencedBatch(
+                baseSequence, lastSequence, baseOffset, offsetCount, Fingerprint.UNKNOWN);
+    }
+
+    private static ProducerState withFingerprints(ProducerState state, ByteBuffer in) {
+        List<SequencedBatch> batches = new ArrayList<>();
+        for (SequencedBatch batch : state.lastBatches()) {
+            batches.add(batch.withFingerprint(in.getLong()));
+        }
+        return new ProducerState(
+                state.epoch(), batches, state.lastAppendMillis(), state.lastMarker());
     }
 }

@@ -27,9 +27,12 @@ import org.jspecify.annotations.Nullable;
  * first sequence is taken, as Kafka does since KIP-360. The same holds for a producer that is
  * {@linkplain AppendOrigin.Continuing continuing} from another log.
  *
- * <p>A batch is a duplicate only of one that was sent to this topic. A restored topic starts with
- * <em>inherited</em> batches, after which a client may continue its sequence, skip ahead or start
- * at 0. Until its first batch here, such a producer counts as unknown.
+ * <p>A batch is a duplicate only of one with the same records: a producer that comes from another
+ * cluster can have the id of one that runs here.
+ *
+ * <p>A restored topic starts with <em>inherited</em> batches, after which a client may continue its
+ * sequence, skip ahead or start at 0. Until its first batch here, such a producer counts as
+ * unknown, except that it may retry an inherited batch.
  */
 public final class ProducerTable {
     /** Marks an OUT_OF_ORDER_SEQUENCE error for a producer of which the log has no batch. */
@@ -185,7 +188,7 @@ public final class ProducerTable {
                             + known.epoch());
         }
         if (inherited) {
-            return judgeFirst(header, continuing);
+            return findOriginal(header, known).or(() -> judgeFirst(header, continuing));
         }
         if (header.producerEpoch() > known.epoch()) {
             requireFirst(header, header.baseSequence() == 0, "sequence 0 for a new epoch");
@@ -219,15 +222,33 @@ public final class ProducerTable {
         if (header.baseSequence() == expected) {
             return Optional.empty();
         }
-        for (SequencedBatch batch : known.lastBatches()) {
-            if (batch.baseOffset() >= inheritedEndOffset
-                    && batch.baseSequence() == header.baseSequence()
-                    && batch.lastSequence() == header.lastSequence()) {
-                return Optional.of(batch);
-            }
+        Optional<SequencedBatch> original = findOriginal(header, known);
+        if (original.isEmpty()) {
+            boolean taken =
+                    known.lastBatches().stream().anyMatch(one -> one.hasSequencesOf(header));
+            throw outOfOrder(header, expected + (taken ? " or the same records as before" : ""));
         }
-        requireFirst(header, false, String.valueOf(expected));
-        return Optional.empty();
+        return original;
+    }
+
+    private Optional<SequencedBatch> findOriginal(RecordBatchHeader header, ProducerState known) {
+        return known.lastBatches().stream()
+                .filter(batch -> header.producerEpoch() == known.epoch())
+                .filter(batch -> batch.hasSequencesOf(header) && isRetry(header, batch))
+                .findFirst();
+    }
+
+    private boolean isRetry(RecordBatchHeader header, SequencedBatch stored) {
+        long fingerprint = Fingerprint.of(header);
+        if (stored.baseOffset() >= inheritedEndOffset) {
+            return !stored.hasFingerprint()
+                    || Fingerprint.haveSameRecords(stored.fingerprint(), fingerprint);
+        }
+        // A client that starts again at 0 may send equal records, so the time must match too.
+        // And the restore may have aborted a transactional batch.
+        return stored.hasFingerprint()
+                && stored.fingerprint() == fingerprint
+                && !header.isTransactional();
     }
 
     private static void requireFirst(RecordBatchHeader header, boolean holds, String expected) {
@@ -254,12 +275,7 @@ public final class ProducerTable {
         if (!header.isIdempotent() || header.isControl()) {
             return;
         }
-        SequencedBatch batch =
-                new SequencedBatch(
-                        header.baseSequence(),
-                        header.lastSequence(),
-                        header.baseOffset(),
-                        header.nextOffset());
+        SequencedBatch batch = SequencedBatch.of(header);
         Long producer = header.producerId();
         ProducerState known = producers.get(producer);
         producers.put(

@@ -18,6 +18,7 @@ class ProducerTableTest {
 
     private final ProducerTable table = new ProducerTable();
     private long end;
+    private long timestamp;
 
     @Test
     void acceptsSequencesThatFollowEachOther() {
@@ -44,6 +45,7 @@ class ProducerTableTest {
         append(0, 1, 1);
         append(0, 2, 1);
         table.inheritBefore(end);
+        timestamp++;
 
         append(0, 0, 1);
 
@@ -59,6 +61,7 @@ class ProducerTableTest {
         append(1, 0, 1);
         append(1, 1, 1);
         table.inheritBefore(end);
+        timestamp++;
 
         AppendOrigin continuing = new AppendOrigin.Continuing(AppendOrigin.PRODUCER);
         for (int epoch = 0; epoch <= 2; epoch++) {
@@ -227,7 +230,7 @@ class ProducerTableTest {
 
     private RecordBatchHeader header(long producer, short epoch, int sequence, int count) {
         return new RecordBatchHeader(
-                end, 100, 0, (byte) 2, 0, (short) 0, count - 1, 0, 0, producer, epoch, sequence,
-                count);
+                end, 100, 0, (byte) 2, 0, (short) 0, count - 1, timestamp, timestamp, producer,
+                epoch, sequence, count);
     }
 }

@@ -325,7 +325,12 @@ class TransactionRulesTest {
                                         + "4dce6859");
         append(header(PRODUCER, 0, 3, 0), AppendOrigin.PRODUCER);
 
-        assertThat(ProducerSnapshotCodec.encode(table.snapshot(end))).isEqualTo(version1);
-        assertThat(ProducerSnapshotCodec.decode(version1)).hasValue(table.snapshot(end));
+        // Earlier releases stop reading before the fingerprint, and find the CRC at the end.
+        assertThat(ProducerSnapshotCodec.encode(table.snapshot(end)))
+                .startsWith(Arrays.copyOf(version1, version1.length - Integer.BYTES))
+                .hasSize(version1.length + Long.BYTES);
+        ProducerSnapshot released = ProducerSnapshotCodec.decode(version1).orElseThrow();
+        assertThat(ProducerSnapshotCodec.encode(released)).isEqualTo(version1);
+        assertThat(ProducerTable.from(released).judge(header(PRODUCER, 0, 3, 0))).isPresent();
     }
 }

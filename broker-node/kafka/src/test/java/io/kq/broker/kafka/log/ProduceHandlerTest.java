@@ -239,6 +239,8 @@ class ProduceHandlerTest {
         assertThat(retry.errorCode()).isZero();
         assertThat(retry.baseOffset()).isZero();
         assertThat(retry.logAppendTimeMs()).isEqualTo(-1);
+        assertThat(error(topic, -1, idempotent(1, 2, "another producer's")))
+                .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(error(topic, -1, idempotent(1, 4, "gap")))
                 .isEqualTo(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(error(topic, -1, idempotent(0, 3, "old")))

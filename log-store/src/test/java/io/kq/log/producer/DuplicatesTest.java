@@ -1,0 +1,133 @@
+package io.kq.log.producer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.kq.log.segment.StampedBatch;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.RecordBatchHeader;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Producers of different clusters can have the same id, epoch and sequence. */
+class DuplicatesTest {
+
+    private static final long PRODUCER = 0;
+    private static final short PLAIN = 0;
+    private static final short TRANSACTIONAL = 0x10;
+
+    private ProducerTable table = new ProducerTable();
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void otherRecordsWithTheSameSequenceAreRejected(boolean restarted) {
+        table.appended(batch(0, 100, "mine").header(), 0);
+        if (restarted) {
+            restart();
+        }
+
+        assertThatThrownBy(() -> judge(batch(0, 100, "your")))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE));
+        assertThat(judge(batch(0, 100, "mine"))).hasValue(0L);
+    }
+
+    /** KafkaJS stamps each attempt with the current time. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 255, 4096, 1_000_003})
+    void aRetryMayHaveAnotherTimestamp(int sizeBytes) {
+        String records = "x".repeat(sizeBytes);
+        table.appended(batch(0, 100, records).header(), 0);
+
+        assertThat(judge(batch(0, 1_800_000_000_000L, records))).hasValue(0L);
+    }
+
+    @Test
+    void aRetryMatchesABatchWithTheLeadersTimestamp() {
+        table.appended(StampedBatch.byLeaderAt(batch(0, 100, "mine"), 0, 3, 777).header(), 0);
+        table.inheritBefore(1);
+
+        assertThat(judge(batch(0, 100, "mine"))).hasValue(0L);
+    }
+
+    @Test
+    void aRetryOfACompactedBatchIsKnownByItsSequence() {
+        ByteBuffer emptied = BatchFilter.emptied(batch(0, 100, "mine").header());
+        table.appended(RecordBatchHeader.read(emptied, 0), 0);
+        restart();
+        assertThat(judge(batch(0, 100, "mine"))).hasValue(0L);
+
+        table.inheritBefore(1);
+        assertThat(judge(batch(0, 100, "mine"))).isEmpty();
+    }
+
+    @Test
+    void aRetryAfterAnUndeleteIsStoredOnce() {
+        table.appended(batch(0, 100, "first").header(), 0);
+        table.appended(batch(1, 100, "unacknowledged").header(), 0);
+        restart();
+        table.inheritBefore(2);
+
+        assertThat(judge(batch(1, 100, "unacknowledged"))).hasValue(1L);
+
+        table.appended(batch(2, 100, "next").header(), 0);
+        assertThat(judge(batch(1, 100, "unacknowledged"))).hasValue(1L);
+    }
+
+    @Test
+    void aNewWriteOfAnInheritedValueIsNoRetry() {
+        table.appended(batch(0, 100, "ping").header(), 0);
+        table.inheritBefore(1);
+
+        assertThat(judge(batch(0, 101, "ping"))).isEmpty();
+        assertThat(judge(batch(0, 100, "pong"))).isEmpty();
+    }
+
+    /** The restore may have aborted the inherited one. */
+    @Test
+    void aTransactionalBatchIsNoRetryOfAnInheritedOne() {
+        BatchBytes batch = batch(TRANSACTIONAL, 0, 100, "mine");
+        table.appended(batch.header(), 0);
+        table.inheritBefore(1);
+
+        assertThatThrownBy(() -> judge(batch))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS));
+    }
+
+    private void restart() {
+        byte[] bytes = ProducerSnapshotCodec.encode(table.snapshot(2));
+        table = ProducerTable.from(ProducerSnapshotCodec.decode(bytes).orElseThrow());
+    }
+
+    private Optional<Long> judge(BatchBytes batch) {
+        return table.judge(batch.header()).map(SequencedBatch::baseOffset);
+    }
+
+    private static BatchBytes batch(int sequence, long timestamp, String records) {
+        return batch(PLAIN, sequence, timestamp, records);
+    }
+
+    /** At the offset of its sequence. The table never parses the records. */
+    private static BatchBytes batch(short attributes, int sequence, long time, String records) {
+        byte[] body = records.getBytes(UTF_8);
+        ByteBuffer bytes = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES + body.length);
+        bytes.putLong(sequence).putInt(bytes.capacity() - 12).putInt(0).put((byte) 2).putInt(0);
+        bytes.putShort(attributes).putInt(0).putLong(time).putLong(time);
+        bytes.putLong(PRODUCER).putShort((short) 0).putInt(sequence).putInt(1).put(body);
+        CRC32C crc = new CRC32C();
+        crc.update(bytes.duplicate().position(RecordBatchHeader.ATTRIBUTES_POSITION));
+        bytes.putInt(RecordBatchHeader.CRC_POSITION, (int) crc.getValue());
+        return BatchBytes.of(bytes.flip());
+    }
+}
