@@ -110,6 +110,15 @@ class NodeMetricsTest {
     }
 
     @Test
+    void holdsShowTheirBytesAndOffset() {
+        String labels = "{holder=\"g\",kind=\"share_group\",topic=\"t\"}";
+
+        assertThat(samples())
+                .containsEntry("kq_hold_bytes" + labels, 700.0)
+                .containsEntry("kq_hold_offset" + labels, 3.0);
+    }
+
+    @Test
     void deletedRecordsAreNoLag() {
         SampleNode belowTheLogStart = new SampleNode(SampleNode.ID).committing(0);
 

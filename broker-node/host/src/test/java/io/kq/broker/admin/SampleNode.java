@@ -7,6 +7,8 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.health.LocalHealth;
 import io.kq.broker.net.ClientConnections;
 import io.kq.broker.net.NodeTls;
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.HoldStatus;
 import io.kq.broker.partition.ReplicaCondition;
 import io.kq.broker.partition.core.share.Deferred;
 import io.kq.broker.partition.core.share.ShareTotals;
@@ -137,6 +139,19 @@ final class SampleNode implements HostedPartitions, Coordination {
                         ShareMetrics.of(SampleNode::shares),
                         new WorkMetrics(new WorkMonitor(clock)),
                         new MirrorMetrics(() -> List.of(new MirrorMetrics.Sample("old", 0, 0, 0))),
+                        new HoldMetrics(
+                                () ->
+                                        List.of(
+                                                new HoldStatus(
+                                                        new TopicIdPartition(topic, 0),
+                                                        new TopicPartition("t", 0),
+                                                        new Hold(
+                                                                Hold.Kind.SHARE_GROUP,
+                                                                "g",
+                                                                3,
+                                                                false),
+                                                        false,
+                                                        700))),
                         new IntegrityMetrics(
                                 () -> 0, () -> new ScrubReport(Duration.ZERO, false, 0, 0, 0)),
                         RemoteMetrics.of(SampleTiers.one(clock)),
