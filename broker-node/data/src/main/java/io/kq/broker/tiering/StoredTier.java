@@ -325,7 +325,8 @@ public final class StoredTier implements Pages<ObjectStoreException> {
                                 + found.key()
                                 + ", but the metadata ends at manifest "
                                 + pointer.sequence()
-                                + ", so it is older than the store");
+                                + ", so it is older than the store; see docs/operate/restore.md"
+                                + "#volumes-that-are-older-than-the-object-store");
             }
         }
     }
