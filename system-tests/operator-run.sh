@@ -6,7 +6,7 @@
 #
 # Options: --seed=N (default: a new one), --steps=N (of each seed; default: each action once), --actions=A,B (exactly these),
 # --nodes=1|3 (of each cluster), --distribution=ABSOLUTE_DIRECTORY (of the nodes and commands), --release=VERSION (builds that),
-# --passed=ABSOLUTE_FILE (remembers the runs that passed, so that `pairs` can continue).
+# --passed=ABSOLUTE_FILE (remembers the pairs that have passed, so that `pairs` can continue).
 # Env: NO_BUILD=1 uses what is built.
 # Exits with 0, 1 if a rule is violated or a procedure fails, or 2 if it cannot run.
 set -uo pipefail

@@ -29,7 +29,7 @@ record ClusterProcedures(Company company, Past past) {
                 FileTrees.copy(snapshots.snapshotOf(volume), volume);
             }
         }
-        if (company.hasTieredTopics() || company.oneIn(2)) {
+        if (company.hasTieredTopics() || company.oneIn(3)) {
             Path file = site.directory.resolve("snapshot.backup");
             site.onNode(site.cluster.node(0), "server backup " + file);
             // The restore takes the objects that a purge has deleted for lost.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** One seed: sets up two clusters, and judges them after each action. */
 final class OperatorRun {
@@ -21,8 +22,12 @@ final class OperatorRun {
         topics = new TopicProcedures(company, past);
     }
 
-    /** Throws an {@link AssertionError} if a rule is violated or a procedure fails. */
-    static void run(Path directory, RunOptions options, long seed, List<Action> actions)
+    /**
+     * Throws an {@link AssertionError} if a rule is violated or a procedure fails.
+     *
+     * @param passed gets each two consecutive actions, once the second has been judged
+     */
+    static void run(Path directory, RunOptions options, long seed, List<Action> actions, Consumer<List<Action>> passed)
             throws IOException {
         List<String> users = List.of("alice", "audit");
         List<String> westUsers = List.of("alice", "audit", "hr");
@@ -31,7 +36,7 @@ final class OperatorRun {
                 Company company = new Company(east, west, RandomSource.seeded(seed))) {
             OperatorRun run = new OperatorRun(company);
             run.setUp(east, west);
-            run.perform(actions);
+            run.perform(actions, passed);
         }
     }
 
@@ -53,7 +58,7 @@ final class OperatorRun {
         judge.checkAll(Duration.ZERO);
     }
 
-    private void perform(List<Action> actions) throws IOException {
+    private void perform(List<Action> actions, Consumer<List<Action>> passed) throws IOException {
         past.prepare(actions.get(0));
         for (int step = 0; step < actions.size(); step++) {
             Transcript.print("step " + (step + 1) + ": " + actions.get(step));
@@ -69,6 +74,9 @@ final class OperatorRun {
             judge.checkTopicsExist();
             company.producers().writeRound();
             judge.checkAll(Duration.ZERO);
+            if (step > 0) {
+                passed.accept(actions.subList(step - 1, step + 1));
+            }
         }
         Transcript.print("waiting for the last scheduled jobs");
         judge.checkAll(Producers.JOB_DELAY);

@@ -8,6 +8,7 @@ import io.kq.runtime.RandomSource;
 import io.kq.system.harness.FileTrees;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 /** Runs seeds. {@code system-tests/operator-run.sh} describes the arguments and exit codes. */
 public final class OperatorRunMain {
 
-    /** The pairs of a failed seed stay missing, so one fault could fail every later seed. */
+    /** A pair that fails stays missing, so one fault could fail every later seed. */
     private static final int FAILURES_MAX = 3;
 
     private OperatorRunMain() {}
@@ -55,8 +56,7 @@ public final class OperatorRunMain {
                 options.actions().isEmpty()
                         ? coverage.plan(RandomSource.seeded(seed), options.steps())
                         : options.actions();
-        String names = actions.stream().map(Action::toString).collect(Collectors.joining(","));
-        String replay = "--seed=" + seed + " --nodes=" + options.nodes() + " --actions=" + names;
+        String replay = "--seed=" + seed + " --nodes=" + options.nodes() + " --actions=" + names(actions);
         System.out.println("== " + replay);
         Path directory = Files.createTempDirectory("kq-operator-run.");
         // Clients log errors whenever a topic is deleted or a node is stopped.
@@ -64,7 +64,7 @@ public final class OperatorRunMain {
                 new PrintStream(
                         Files.newOutputStream(directory.resolve("clients.log")), true, UTF_8));
         try {
-            OperatorRun.run(directory, options, seed, actions);
+            OperatorRun.run(directory, options, seed, actions, pair -> count(pair, options, coverage));
         } catch (IOException | RuntimeException | AssertionError failure) {
             failure.printStackTrace(System.out);
             System.out.println("FAILED: " + replay + "; kept " + directory);
@@ -72,10 +72,21 @@ public final class OperatorRunMain {
         }
         System.out.println("seed " + seed + ": passed");
         FileTrees.delete(directory);
-        coverage.add(actions);
-        if (options.passed().isPresent()) {
-            Files.write(options.passed().get(), List.of(names), CREATE, APPEND);
-        }
         return true;
+    }
+
+    private static void count(List<Action> pair, RunOptions options, Coverage coverage) {
+        coverage.add(pair);
+        try {
+            if (options.passed().isPresent()) {
+                Files.write(options.passed().get(), List.of(names(pair)), CREATE, APPEND);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String names(List<Action> actions) {
+        return actions.stream().map(Action::toString).collect(Collectors.joining(","));
     }
 }

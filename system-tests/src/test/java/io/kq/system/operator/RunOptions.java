@@ -14,7 +14,7 @@ import java.util.Set;
  * The arguments of {@code system-tests/operator-run.sh}.
  *
  * @param actions empty: the seed chooses them
- * @param passed the file that lists the actions of the runs that have passed
+ * @param passed the file that lists the pairs that have passed
  */
 record RunOptions(
         boolean allPairs,
