@@ -27,7 +27,12 @@ final class OperatorRun {
      *
      * @param passed gets each two consecutive actions, once the second has been judged
      */
-    static void run(Path directory, RunOptions options, long seed, List<Action> actions, Consumer<List<Action>> passed)
+    static void run(
+            Path directory,
+            RunOptions options,
+            long seed,
+            List<Action> actions,
+            Consumer<List<Action>> passed)
             throws IOException {
         List<String> users = List.of("alice", "audit");
         List<String> westUsers = List.of("alice", "audit", "hr");

@@ -56,7 +56,8 @@ public final class OperatorRunMain {
                 options.actions().isEmpty()
                         ? coverage.plan(RandomSource.seeded(seed), options.steps())
                         : options.actions();
-        String replay = "--seed=" + seed + " --nodes=" + options.nodes() + " --actions=" + names(actions);
+        String replay =
+                "--seed=" + seed + " --nodes=" + options.nodes() + " --actions=" + names(actions);
         System.out.println("== " + replay);
         Path directory = Files.createTempDirectory("kq-operator-run.");
         // Clients log errors whenever a topic is deleted or a node is stopped.
@@ -64,7 +65,8 @@ public final class OperatorRunMain {
                 new PrintStream(
                         Files.newOutputStream(directory.resolve("clients.log")), true, UTF_8));
         try {
-            OperatorRun.run(directory, options, seed, actions, pair -> count(pair, options, coverage));
+            OperatorRun.run(
+                    directory, options, seed, actions, pair -> count(pair, options, coverage));
         } catch (IOException | RuntimeException | AssertionError failure) {
             failure.printStackTrace(System.out);
             System.out.println("FAILED: " + replay + "; kept " + directory);
