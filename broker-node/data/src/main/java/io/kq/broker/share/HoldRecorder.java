@@ -14,7 +14,6 @@ import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,26 +108,43 @@ final class HoldRecorder {
                                         .map(HoldPolicy::storedText)
                                         .filter(JobHolders::isHeld)
                                         .isPresent());
-        if (!isSupported(image)) {
+        return CompletableFuture.allOf(
+                image.topics().values().stream()
+                        .map(topic -> store(topic, lookup))
+                        .toArray(CompletableFuture[]::new));
+    }
+
+    /** Records at once what a check of a topic's expired records has found. */
+    void update(UUID topicId, Lookup lookup) {
+        var unused =
+                completedFuture(lookup.image().topic(topicId))
+                        .thenCompose(
+                                topic ->
+                                        topic.isPresent()
+                                                ? store(topic.get(), lookup)
+                                                : completedFuture(null))
+                        .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
+    }
+
+    private CompletableFuture<Void> store(TopicImage topic, Lookup lookup) {
+        boolean scheduled = unrecorded.contains(topic.id());
+        Map<String, Optional<String>> changes =
+                changes(topic, lookup, scheduled, setting.getAsLong(), clock.epochMillis());
+        // A value that was stored during the lookup may rest on newer responses.
+        Optional<String> latest = metadata.get().topic(topic.id()).map(HoldPolicy::storedText);
+        if (!isSupported(lookup.image())
+                || changes.isEmpty()
+                || !latest.equals(Optional.of(HoldPolicy.storedText(topic)))) {
             return completedFuture(null);
         }
-
-        List<CompletableFuture<?>> writes = new ArrayList<>();
-        for (TopicImage topic : image.topics().values()) {
-            boolean scheduled = unrecorded.contains(topic.id());
-            Map<String, Optional<String>> changes =
-                    changes(topic, lookup, scheduled, setting.getAsLong(), clock.epochMillis());
-            // A value that was stored during the lookup may rest on newer responses.
-            if (!changes.isEmpty()
-                    && latest.topic(topic.id())
-                            .map(HoldPolicy::storedText)
-                            .equals(Optional.of(HoldPolicy.storedText(topic)))) {
-                CompletableFuture<?> write =
-                        directory.configure(new AlterTopicConfigs(topic.name(), changes, false));
-                writes.add(scheduled ? write.thenRun(() -> unrecorded.remove(topic.id())) : write);
-            }
-        }
-        return CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
+        return directory
+                .configure(new AlterTopicConfigs(topic.name(), changes, false))
+                .thenRun(
+                        () -> {
+                            if (scheduled) {
+                                unrecorded.remove(topic.id());
+                            }
+                        });
     }
 
     /**

@@ -64,6 +64,7 @@ final class RetentionHolds {
         return groups.find()
                 .thenCompose(
                         lookup -> {
+                            recorder.update(topic.id(), lookup);
                             List<CompletableFuture<Claim>> claims = new ArrayList<>();
                             for (Group group : lookup.holdersOf(topic.id())) {
                                 if (!group.isCurrent()

@@ -229,6 +229,20 @@ class ScheduledJobsIT {
         eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
     }
 
+    @Test
+    void deletingTheOffsetsOfAGroupThatHasJustClaimedAJobEndsTheHold() throws Exception {
+        JobQueue queue = queue("claimed").create(1, "retention.ms=100");
+        send(queue, "reminder", inMillis(3_600_000));
+        awaitRetention("before-the-claim");
+        queue.subscribe();
+        awaitRetention("after-the-claim");
+        assertThat(offset(queue, OffsetSpec.earliest())).isZero();
+
+        kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();
+
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
+    }
+
     /** The job lies behind more records than a sample of the log would cover. */
     @ParameterizedTest
     @EnumSource
