@@ -127,6 +127,11 @@ public interface PartitionLog {
     /** The settings in effect. */
     LogConfig config();
 
+    /** Whether compaction may have left batches without records in it. Never blocks. */
+    default boolean mayBeCompacted() {
+        return config().compacted();
+    }
+
     /** The mirror state by which it admits appends now. */
     default Optional<MirroredTopic> mirror() {
         return config().mirror();

@@ -1,10 +1,12 @@
 package io.kq.log.slice;
 
 import io.kq.log.producer.AbortedBatches;
+import io.kq.log.producer.AbortedTransaction;
 import io.kq.protocol.record.BatchFilter;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -12,8 +14,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of a slice in which an empty batch stands for each aborted one, as after compaction. Its
- * consumer needs no list of aborted transactions.
+ * A view of a slice without some of its batches: either {@linkplain #of those of aborted
+ * transactions} or {@linkplain #withGaps those without records}.
  */
 public final class FilteredSlice implements LogSlice {
     private final LogSlice source;
@@ -21,7 +23,13 @@ public final class FilteredSlice implements LogSlice {
     /** By position in this view. */
     private final NavigableMap<Integer, Part> parts = new TreeMap<>();
 
+    private final List<AbortedTransaction> aborted;
+
     private int sizeBytes;
+    private long nextOffset;
+
+    /** Where the last part ends in the source; -1 if it is a placeholder, or there is none. */
+    private int sourceEnd = -1;
 
     /**
      * Bytes that reach up to the next part.
@@ -30,13 +38,16 @@ public final class FilteredSlice implements LogSlice {
      */
     private record Part(int sourcePosition, @Nullable ByteBuffer placeholder) {}
 
-    private FilteredSlice(LogSlice source) {
+    private FilteredSlice(LogSlice source, List<AbortedTransaction> aborted) {
         this.source = source;
+        this.aborted = aborted;
+        this.nextOffset = source.nextOffset();
     }
 
     /**
-     * The slice without its {@linkplain LogSlice#abortedTransactions aborted transactions}. Takes
-     * it over, and closes it on failure. Blocking if it is not hot.
+     * The slice with an empty batch for each batch of its {@linkplain LogSlice#abortedTransactions
+     * aborted transactions}, so that its consumer needs no list of them. Takes it over, and closes
+     * it on failure. Blocking if it is not hot.
      */
     public static LogSlice of(LogSlice source) throws IOException {
         if (source.abortedTransactions().isEmpty()) {
@@ -47,8 +58,8 @@ public final class FilteredSlice implements LogSlice {
             if (!source.isHot()) {
                 source.verify();
             }
-            FilteredSlice filtered = new FilteredSlice(source);
-            filtered.findParts(new AbortedBatches(source.abortedTransactions()));
+            FilteredSlice filtered = new FilteredSlice(source, List.of());
+            filtered.replace(new AbortedBatches(source.abortedTransactions()));
             built = true;
             return filtered;
         } finally {
@@ -58,33 +69,104 @@ public final class FilteredSlice implements LogSlice {
         }
     }
 
-    private void findParts(AbortedBatches aborted) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
-        boolean inSource = false;
+    /**
+     * The slice with gaps in place of its batches without records, as Kafka's compaction leaves
+     * them. A gap keeps one placeholder if it reaches {@code endOffset}, so that a consumer's
+     * position gets there, or if it had a transaction marker, which a mirror must not miss.
+     *
+     * <p>Takes the slice over, and closes it on failure. Blocking if it is not hot.
+     *
+     * @param source hot or verified
+     * @return of size 0 if the slice has no record and ends before {@code endOffset}
+     */
+    public static LogSlice withGaps(LogSlice source, long endOffset) throws IOException {
+        boolean built = false;
+        try {
+            // Loads a hot slice with one read, in place of one for each header.
+            source.inPlace(0, source.sizeBytes());
+            FilteredSlice filtered = new FilteredSlice(source, source.abortedTransactions());
+            boolean changed = filtered.leaveGaps(source.nextOffset() >= endOffset);
+            built = true;
+            return changed ? filtered : source;
+        } finally {
+            if (!built) {
+                source.close();
+            }
+        }
+    }
+
+    private void replace(AbortedBatches batches) throws IOException {
+        ByteBuffer scratch = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
         int position = 0;
         while (position < source.sizeBytes()) {
-            source.read(position, bytes.clear());
-            RecordBatchHeader header = RecordBatchHeader.read(bytes, 0);
-            if (header.sizeBytes() < RecordBatchHeader.SIZE_BYTES) {
-                throw new IOException(
-                        "invalid length of the batch at offset " + header.baseOffset());
-            }
-            if (aborted.contains(header)) {
-                ByteBuffer placeholder =
-                        BatchFilter.placeholder(
-                                header.baseOffset(), header.lastOffset(), header.leaderEpoch());
-                parts.put(sizeBytes, new Part(position, placeholder));
-                sizeBytes += placeholder.remaining();
-                inSource = false;
+            RecordBatchHeader header = headerAt(position, scratch);
+            if (batches.contains(header)) {
+                addPlaceholder(header, /* replacesMarker= */ false);
             } else {
-                if (!inSource) {
-                    parts.put(sizeBytes, new Part(position, null));
-                }
-                sizeBytes += header.sizeBytes();
-                inSource = true;
+                addBatch(header, position);
             }
             position += header.sizeBytes();
         }
+    }
+
+    /** Returns whether the source has any batch without records. */
+    private boolean leaveGaps(boolean reachesEnd) throws IOException {
+        ByteBuffer scratch = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
+        boolean found = false;
+        RecordBatchHeader lastOfGap = null;
+        boolean gapHasMarker = false;
+        int position = 0;
+        while (position < source.sizeBytes()) {
+            RecordBatchHeader header = headerAt(position, scratch);
+            if (header.recordCount() == 0) {
+                found = true;
+                lastOfGap = header;
+                gapHasMarker |= header.replacesMarker();
+            } else {
+                if (lastOfGap != null && gapHasMarker) {
+                    addPlaceholder(lastOfGap, /* replacesMarker= */ true);
+                }
+                addBatch(header, position);
+                lastOfGap = null;
+                gapHasMarker = false;
+            }
+            position += header.sizeBytes();
+        }
+        if (lastOfGap != null && (reachesEnd || (gapHasMarker && sizeBytes > 0))) {
+            addPlaceholder(lastOfGap, gapHasMarker);
+        }
+        return found;
+    }
+
+    private RecordBatchHeader headerAt(int position, ByteBuffer scratch) throws IOException {
+        source.read(position, scratch.clear());
+        RecordBatchHeader header = RecordBatchHeader.read(scratch, 0);
+        if (header.sizeBytes() < RecordBatchHeader.SIZE_BYTES) {
+            throw new IOException("invalid length of the batch at offset " + header.baseOffset());
+        }
+        return header;
+    }
+
+    private void addBatch(RecordBatchHeader header, int sourcePosition) {
+        if (sourcePosition != sourceEnd) {
+            parts.put(sizeBytes, new Part(sourcePosition, null));
+        }
+        sizeBytes += header.sizeBytes();
+        sourceEnd = sourcePosition + header.sizeBytes();
+        nextOffset = header.nextOffset();
+    }
+
+    private void addPlaceholder(RecordBatchHeader header, boolean replacesMarker) {
+        ByteBuffer placeholder =
+                BatchFilter.placeholder(
+                        header.baseOffset(),
+                        header.lastOffset(),
+                        header.leaderEpoch(),
+                        replacesMarker);
+        parts.put(sizeBytes, new Part(-1, placeholder));
+        sizeBytes += placeholder.remaining();
+        sourceEnd = -1;
+        nextOffset = header.nextOffset();
     }
 
     @Override
@@ -99,7 +181,12 @@ public final class FilteredSlice implements LogSlice {
 
     @Override
     public long nextOffset() {
-        return source.nextOffset();
+        return nextOffset;
+    }
+
+    @Override
+    public List<AbortedTransaction> abortedTransactions() {
+        return aborted;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kq.broker.partition.Watermarks;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.EmptySlice;
+import io.kq.log.slice.FilteredSlice;
 import io.kq.log.slice.LogSlice;
 import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.RejectedException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SliceReader {
 
-    /** A slice that is larger is not examined for whether it has any record. */
+    /** A larger slice is examined for empty batches only if its log may be compacted. */
     private static final int EMPTY_BATCHES_MAX = 1024;
 
     private final List<SliceRequest> requests;
@@ -67,13 +68,15 @@ final class SliceReader {
         boolean returned = false;
         try {
             boolean ready = last;
+            long awaitedBytes = 0;
             for (SliceRequest request : requests) {
                 SliceRead read = read(request);
                 reads.add(read);
                 totalBytes += read.slice().sizeBytes();
+                awaitedBytes += isEmptyBatch(read.slice()) ? 0 : read.slice().sizeBytes();
                 ready |= read.isFinal(request.isolation());
             }
-            if (!ready && totalBytes < limits.bytesMin()) {
+            if (!ready && awaitedBytes < limits.bytesMin()) {
                 return Optional.empty();
             }
             for (int i = 0; i < reads.size(); i++) {
@@ -88,6 +91,14 @@ final class SliceReader {
                 reads.forEach(read -> read.slice().close());
             }
         }
+    }
+
+    /**
+     * The empty batch at a log's end does not end a poll's wait. kafka-go takes an early response
+     * without records for a reason to start again at offset 1, and a late one for a timeout.
+     */
+    private static boolean isEmptyBatch(LogSlice slice) {
+        return slice.sizeBytes() == RecordBatchHeader.SIZE_BYTES;
     }
 
     private SliceRead read(SliceRequest request) {
@@ -136,8 +147,8 @@ final class SliceReader {
         if (slice == null) {
             return null;
         }
-        // It may have been loaded a moment after these watermarks were sampled.
-        if (slice.nextOffset() > marks.end(request.isolation())) {
+        // It may have been loaded after these watermarks were sampled, or before an append.
+        if (slice.nextOffset() > marks.end(request.isolation()) || isEmptyBatch(slice)) {
             slice.close();
             return null;
         }
@@ -164,47 +175,57 @@ final class SliceReader {
     }
 
     /**
-     * Compaction leaves empty batches where Kafka's leaves gaps, and some Kafka clients fail on a
-     * response that has batches but no record. Such batches are skipped if others follow.
+     * Compaction leaves empty batches where Kafka's leaves gaps. Some Kafka clients fail on two of
+     * them in a row, or on a response that has batches but no record.
      */
     private static LogSlice withRecords(SliceRequest request, Watermarks marks, int bytesMax)
             throws IOException {
         long offset = request.offset();
         while (true) {
-            LogSlice slice = request.step().at(offset).locate(marks, bytesMax);
-            boolean returned = false;
-            try {
-                returned =
-                        slice.nextOffset() >= marks.end(request.isolation())
-                                || !hasOnlyEmptyBatches(slice);
-                if (returned) {
-                    return slice;
-                }
-                // Skipping by a damaged header could skip records.
-                slice.verify();
-                offset = slice.nextOffset();
-            } finally {
-                if (!returned) {
-                    slice.close();
-                }
+            ReadStep step = request.step().at(offset);
+            LogSlice located = step.locate(marks, bytesMax);
+            if (!mayHaveEmptyBatches(request, located)) {
+                return located;
             }
+            // Skipping by a damaged header could skip records.
+            LogSlice verified = step.verified(located, marks, /* sendsFiles= */ false);
+            if (verified.sizeBytes() == 0) {
+                return verified;
+            }
+            LogSlice slice = FilteredSlice.withGaps(verified, marks.end(request.isolation()));
+            if (slice.sizeBytes() > 0) {
+                return slice;
+            }
+            offset = slice.nextOffset();
+            slice.close();
         }
     }
 
-    private static boolean hasOnlyEmptyBatches(LogSlice slice) throws IOException {
+    /**
+     * Other logs have placeholders only for offsets that a mirror or a tier lacks, and their slices
+     * are not read unless they can consist of those. Closes the slice on failure.
+     */
+    private static boolean mayHaveEmptyBatches(SliceRequest request, LogSlice slice)
+            throws IOException {
         int headerBytes = RecordBatchHeader.SIZE_BYTES;
         int size = slice.sizeBytes();
-        if (size == 0 || size % headerBytes != 0 || size > EMPTY_BATCHES_MAX * headerBytes) {
+        if (size == 0) {
             return false;
         }
-        ByteBuffer header = ByteBuffer.allocate(headerBytes);
-        for (int position = 0; position < size; position += headerBytes) {
-            slice.read(position, header.clear());
-            if (RecordBatchHeader.read(header, 0).sizeBytes() != headerBytes) {
-                return false;
-            }
+        if (request.replica().reads().mayBeCompacted()) {
+            return true;
         }
-        return true;
+        if (size % headerBytes != 0 || size > EMPTY_BATCHES_MAX * headerBytes) {
+            return false;
+        }
+        ByteBuffer first = ByteBuffer.allocate(headerBytes);
+        try {
+            slice.read(0, first);
+        } catch (IOException | RuntimeException e) {
+            slice.close();
+            throw e;
+        }
+        return RecordBatchHeader.read(first, 0).sizeBytes() == headerBytes;
     }
 
     private SliceRead verified(SliceRequest request, SliceRead read) {

@@ -248,6 +248,11 @@ public final class LeaderLog {
         return isRemote(offset) || (committed ? log.transactions().isHot(offset) : isHot(offset));
     }
 
+    /** Whether compaction may have left batches without records. Never blocks. */
+    public boolean mayBeCompacted() {
+        return log.mayBeCompacted();
+    }
+
     /** Whether the offset is read from remote storage, which never blocks but can miss. */
     public boolean isRemote(long offset) {
         return tiered.isRemote(offset);

@@ -33,6 +33,12 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
 
     private static final int WAIT_MILLIS_MAX = 300_000;
 
+    /**
+     * kafka-go rounds its wait down to whole milliseconds. An empty batch must reach it after its
+     * own deadline, or it starts again at offset 1.
+     */
+    private static final int WAIT_MARGIN_MILLIS = 2;
+
     private final LogOperations operations;
     private final StoreBudget sessions;
 
@@ -85,10 +91,12 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
         int bytesMax = Math.max(0, Math.min(request.maxBytes(), RESPONSE_BYTES_MAX));
         // Older versions get converted records with new CRCs, which would hide damage.
         boolean sentAsStored = version >= FetchRequestData.LOWEST_SUPPORTED_VERSION;
+        int waitMillis = request.maxWaitMs();
+        long marginMillis = waitMillis > 0 ? WAIT_MARGIN_MILLIS : 0;
         return new PollLimits(
                 Math.min(request.minBytes(), bytesMax),
                 bytesMax,
-                Duration.ofMillis(Math.min(request.maxWaitMs(), WAIT_MILLIS_MAX)),
+                Duration.ofMillis(Math.min(waitMillis + marginMillis, WAIT_MILLIS_MAX)),
                 sentAsStored && connection.tlsSession().isEmpty());
     }
 

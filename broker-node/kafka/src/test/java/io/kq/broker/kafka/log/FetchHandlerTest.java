@@ -15,8 +15,12 @@ import io.kq.kafka.shaded.common.message.FetchResponseData;
 import io.kq.kafka.shaded.common.message.FetchResponseData.PartitionData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Errors;
+import io.kq.kafka.shaded.common.record.internal.MemoryRecords;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.BatchFilter;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FetchHandlerTest {
@@ -297,6 +302,66 @@ class FetchHandlerTest {
         partition(request, 0).setPartitionMaxBytes(1);
 
         assertThat(records(fetch(request).get(0))).containsExactly("10:a");
+    }
+
+    /** A batch for each letter: r has a record, e is empty, and m replaces a marker. */
+    private Requests compacted(String layout) {
+        Requests topic = node.topic(1, "cleanup.policy", "compact");
+        for (int offset = 0; offset < layout.length(); offset++) {
+            char kind = layout.charAt(offset);
+            ByteBuffer batch =
+                    kind == 'r'
+                            ? keyed().putLong(0, offset).putInt(12, 0)
+                            : BatchFilter.placeholder(offset, offset, 0, kind == 'm');
+            log(topic).appendAsFollower(List.of(BatchBytes.of(batch)), 0);
+        }
+        node.reelect(topic, List.of(1), List.of(1));
+        return topic;
+    }
+
+    private static ByteBuffer keyed() {
+        RecordBatchBuilder builder = new RecordBatchBuilder(128);
+        builder.append(System.currentTimeMillis(), new byte[] {'k'}, new byte[] {'v'});
+        return builder.build(CompressionCodec.NONE);
+    }
+
+    /** The last offset and the record count of each batch. */
+    private static String batches(PartitionData partition) {
+        List<String> batches = new ArrayList<>();
+        for (var batch : ((MemoryRecords) partition.records()).batches()) {
+            batch.ensureValid();
+            batches.add(batch.lastOffset() + ":" + batch.countOrNull());
+        }
+        return String.join(" ", batches);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rreer, 0, 1000, 0:1 1:1 4:1",
+        "rreer, 2, 1000, 4:1",
+        "eeerer, 0, 1000, 3:1 5:1",
+        "reeeer, 0, 200, 0:1",
+        "reeeer, 1, 1, 5:1",
+        "rrree, 0, 1000, 0:1 1:1 2:1 4:0",
+        "rrree, 3, 1, 4:0",
+        "rmemer, 0, 1000, 0:1 4:0 5:1"
+    })
+    void compactedLogHasGaps(String layout, long offset, int bytesMax, String expected) {
+        FetchRequestData request = compacted(layout).fetch(offset);
+        partition(request, 0).setPartitionMaxBytes(bytesMax);
+
+        assertThat(batches(fetch(request).get(0))).isEqualTo(expected);
+    }
+
+    @Test
+    void emptyBatchAtTheEndOfALogDoesNotEndTheWait() {
+        Requests topic = compacted("ree");
+        CompletableFuture<Reply> reply =
+                startWaiting(node.connect(ApiKeys.FETCH), topic.fetch(1));
+
+        node.write(topic, keyed());
+
+        assertThat(batches(await(reply).get(0))).isEqualTo("3:1");
     }
 
     @Test
