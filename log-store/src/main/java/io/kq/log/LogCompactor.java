@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +48,7 @@ final class LogCompactor {
     private final LogWriter writer;
     private final LogSyncer syncer;
     private final ReplicaLog.Checkpointing checkpointing;
+    private final Supplier<LogConfig> config;
 
     /** Replaced by each pass that completes. */
     private volatile TombstoneSchedule tombstones = TombstoneSchedule.UNKNOWN;
@@ -57,7 +59,8 @@ final class LogCompactor {
             ReplicaTransactions transactions,
             SegmentChoice choice,
             LogSyncer syncer,
-            ReplicaLog.Checkpointing checkpointing) {
+            ReplicaLog.Checkpointing checkpointing,
+            Supplier<LogConfig> config) {
         this.directory = directory;
         this.services = services;
         this.contents = transactions.contents();
@@ -66,6 +69,7 @@ final class LogCompactor {
         this.writer = transactions.writer();
         this.syncer = syncer;
         this.checkpointing = checkpointing;
+        this.config = config;
     }
 
     /** {@link PartitionLog#dirtyRange} */
@@ -89,9 +93,14 @@ final class LogCompactor {
 
     private boolean isActiveTooOld(CompactionPolicy policy, long nowMillis) {
         SegmentList segments = contents.segments();
-        return !segments.isEmpty()
-                && segments.last().sizeBytes() > 0
-                && policy.closesActive(segments.last().startedMillis(), nowMillis);
+        if (segments.isEmpty() || segments.last().sizeBytes() == 0) {
+            return false;
+        }
+        Segment active = segments.last();
+        return config.get().agesByTimestamp()
+                ? policy.isActiveOverdue(
+                        active.startedMillis(), active.firstTimestampMillis(), nowMillis)
+                : policy.closesActive(active.startedMillis(), nowMillis);
     }
 
     /** Seals the active segment if the pass that is due includes it. */

@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param flushInterval of fsyncs that no acknowledgement waits for
  * @param recordBytesMax largest record of a compressed batch, when decompressed
  * @param mirror present if the topic is or was the copy of another cluster's
+ * @param agesByTimestamp record timestamps count towards a segment's age, as in Kafka
  */
 public record LogConfig(
         int segmentBytes,
@@ -31,9 +32,10 @@ public record LogConfig(
         TimestampBounds timestampBounds,
         FlushInterval flushInterval,
         int recordBytesMax,
-        Optional<MirroredTopic> mirror) {
+        Optional<MirroredTopic> mirror,
+        boolean agesByTimestamp) {
 
-    /** With Kafka's defaults for compression, timestamp bounds and the flush interval. */
+    /** Ages by arrival, with Kafka's defaults for the remaining settings. */
     public LogConfig(
             int segmentBytes,
             Duration segmentAge,
@@ -52,7 +54,8 @@ public record LogConfig(
                 TimestampBounds.DEFAULT,
                 FlushInterval.NEVER,
                 RecordChecks.UNLIMITED_BYTES,
-                Optional.empty());
+                Optional.empty(),
+                /* agesByTimestamp= */ false);
     }
 
     /** What an acknowledged write has survived. */

@@ -156,7 +156,7 @@ final class LogWriter {
                 return List.of(new AppendOutcome(first.baseOffset(), first.nextOffset(), true));
             }
             RunChoice.Rules rules = new AppendChecks.ClientRules(leaderEpoch, config, nowMillis);
-            List<StampedBatch> run = RunChoice.of(batches, tail, config.segmentBytes(), rules);
+            List<StampedBatch> run = chooseRun(batches, config, rules);
             write(run, config, nowMillis);
             List<AppendOutcome> outcomes = new ArrayList<>(run.size());
             for (int i = 0; i < run.size(); i++) {
@@ -213,12 +213,38 @@ final class LogWriter {
             RunChoice.Rules rules = new AppendChecks.LeaderRules();
             List<StampedBatch> run =
                     producers.checkReplicated(
-                            RunChoice.of(batches, contents.tail(), config.segmentBytes(), rules));
+                            chooseRun(batches, config, rules));
             write(run, config, nowMillis);
             return run;
         } finally {
             lock.unlock();
         }
+    }
+
+    /** A run ends before a batch whose timestamp may roll the log. */
+    private List<StampedBatch> chooseRun(
+            List<BatchBytes> batches, LogConfig config, RunChoice.Rules rules) {
+        int count = batches.size();
+        if (count > 1 && rollsByTimestamp(config)) {
+            RollPolicy policy = new RollPolicy(config.segmentBytes(), config.segmentAge());
+            long first =
+                    contents.tail().positionBytes() == 0
+                            ? batches.get(0).header().maxTimestamp()
+                            : contents.segments().last().firstTimestampMillis();
+            count = 1;
+            while (count < batches.size()
+                    && !policy.isTooLate(batches.get(count).header(), first)) {
+                count++;
+            }
+        }
+        return RunChoice.of(
+                batches.subList(0, count), contents.tail(), config.segmentBytes(), rules);
+    }
+
+    private boolean rollsByTimestamp(LogConfig config) {
+        return config.agesByTimestamp()
+                && RollPolicy.allowsTimestampRoll(
+                        contents.segments().all().size(), contents.tail().positionBytes());
     }
 
     void checkLockHeld() {
@@ -289,7 +315,7 @@ final class LogWriter {
         } else {
             services.space().requireRoom(bytes);
         }
-        Segment active = activeFor(bytes, config, nowMillis);
+        Segment active = activeFor(run.get(0).header(), bytes, config, nowMillis);
         contents.tail().checkAtEndOf(active);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         blocks.beforeAppend(
@@ -359,15 +385,17 @@ final class LogWriter {
         return services.disk().failed(StorageFaultException.of("append to", active.path(), cause));
     }
 
-    private Segment activeFor(int batchBytes, LogConfig config, long nowMillis) {
+    private Segment activeFor(
+            RecordBatchHeader first, int runBytes, LogConfig config, long nowMillis) {
         SegmentList segments = contents.segments();
         RollPolicy policy = new RollPolicy(config.segmentBytes(), config.segmentAge());
-        if (!segments.isEmpty()
-                && !producers.fillsSegment()
-                && !policy.rollsBefore(batchBytes, segments.last(), nowMillis)) {
-            return segments.last();
-        }
-        return roll(nowMillis).begun();
+        boolean rolls =
+                segments.isEmpty()
+                        || producers.fillsSegment()
+                        || policy.rollsBefore(runBytes, segments.last(), nowMillis)
+                        || (rollsByTimestamp(config)
+                                && policy.isTooLate(first, segments.last().firstTimestampMillis()));
+        return rolls ? roll(nowMillis).begun() : segments.last();
     }
 
     /** Seals the active segment, if there is one, and begins the next. */

@@ -138,7 +138,7 @@ final class ReplicaLog implements PartitionLog {
                 new ReplicaTiering(
                         contents, reads, choice, writer.producers(), syncer, head, services);
         this.compactor =
-                new LogCompactor(directory, services, transactions, choice, syncer, checkpointing);
+                new LogCompactor(directory, services, transactions, choice, syncer, checkpointing, this::config);
         if (!recovered.report().clean()) {
             queueIndexing();
             queueSync();
@@ -192,6 +192,11 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public void configure(LogConfig replaced) {
         config = replaced;
+    }
+
+    @Override
+    public boolean mayBeCompacted() {
+        return config().compacted() || contents.compactedTo() > contents.logStartOffset();
     }
 
     @Override

@@ -57,7 +57,8 @@ class BatchValidatorTest {
                 bounds,
                 FlushInterval.NEVER,
                 recordBytesMax,
-                Optional.empty());
+                Optional.empty(),
+                /* agesByTimestamp= */ false);
     }
 
     private static LogConfig storing(Compression compression) {

@@ -27,7 +27,8 @@ class FlushScheduleTest {
                 TimestampBounds.DEFAULT,
                 new FlushInterval(recordCount, delayMillis),
                 Integer.MAX_VALUE,
-                Optional.empty());
+                Optional.empty(),
+                /* agesByTimestamp= */ false);
     }
 
     private static long durableAfter(long millis, TestStore store, PartitionLog log) {

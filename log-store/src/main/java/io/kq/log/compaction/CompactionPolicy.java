@@ -24,6 +24,9 @@ public record CompactionPolicy(
         long segmentAgeMillis,
         boolean hasReplicaBehind) {
 
+    /** Without it, a load of old records would cause a roll and a pass for every batch. */
+    private static final long OPEN_MILLIS_MIN = 10_000;
+
     /** A policy for a partition whose replicas are all in sync. */
     public CompactionPolicy(
             double minDirtyRatio,
@@ -71,8 +74,23 @@ public record CompactionPolicy(
     }
 
     /**
-     * Whether the active segment counts as sealed. The next append would close it, and on a quiet
-     * topic there is none.
+     * Whether the active segment counts as sealed, in a log that ages by timestamps. Only the
+     * maximum lag closes it, so a quiet log otherwise ends in a record, as in Kafka.
+     *
+     * @param startedMillis when its first batch was appended
+     * @param firstTimestampMillis of that batch; negative: it has none
+     */
+    public boolean isActiveOverdue(long startedMillis, long firstTimestampMillis, long nowMillis) {
+        long openMillis = nowMillis - startedMillis;
+        return openMillis >= maxLagMillis
+                || (firstTimestampMillis >= 0
+                        && nowMillis - firstTimestampMillis > maxLagMillis
+                        && openMillis >= OPEN_MILLIS_MIN);
+    }
+
+    /**
+     * Whether the active segment counts as sealed, in a log that ages by arrival. The next append
+     * would close it, and on a quiet topic there is none.
      *
      * @param startedMillis when its first batch was appended
      */

@@ -6,6 +6,7 @@ import io.kq.log.io.SegmentFile;
 import io.kq.log.layout.SegmentName;
 import io.kq.protocol.record.RecordBatchHeader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -40,6 +41,9 @@ public final class Segment {
      * did not. A cut leaves it as it was, which is never too small.
      */
     private volatile long newestTimestampMillis;
+
+    /** Largest timestamp of its first batch; {@link #UNKNOWN}: it has to be read. */
+    private volatile long firstTimestampMillis = UNKNOWN;
 
     /** Null once sealed. */
     private volatile @Nullable RecentBatches recent = new RecentBatches();
@@ -85,6 +89,37 @@ public final class Segment {
         return startedMillis;
     }
 
+    /**
+     * Largest timestamp of its first batch; negative if there is none. Blocking once, if an earlier
+     * process wrote that batch.
+     */
+    public long firstTimestampMillis() {
+        if (sizeBytes == 0) {
+            return NONE;
+        }
+        if (firstTimestampMillis == UNKNOWN) {
+            firstTimestampMillis = readFirstTimestamp();
+        }
+        return firstTimestampMillis;
+    }
+
+    private long readFirstTimestamp() {
+        ByteBuffer header = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
+        try {
+            LogFile open = file.pin();
+            try {
+                return open.read(header, 0) < RecordBatchHeader.SIZE_BYTES
+                        ? NONE
+                        : RecordBatchHeader.read(header, 0).maxTimestamp();
+            } finally {
+                file.unpin();
+            }
+        } catch (IOException unreadable) {
+            // It must not fail appends. The segment ages by arrival, and reads report the fault.
+            return NONE;
+        }
+    }
+
     /** The file behind it. */
     public SegmentFile file() {
         return file;
@@ -110,6 +145,7 @@ public final class Segment {
         }
         if (position == 0) {
             startedMillis = nowMillis;
+            firstTimestampMillis = run.get(0).header().maxTimestamp();
         }
         for (int i = 0; i < run.size(); i++) {
             appended(run.get(i).header(), mark);

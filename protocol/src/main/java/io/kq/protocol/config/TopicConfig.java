@@ -78,8 +78,8 @@ public enum TopicConfig {
             ValueRule.duration(1, Long.MAX_VALUE),
             "604800000",
             Effect.APPLIED,
-            "A segment file is rolled when its first record reaches this age, even if it is not"
-                    + " full."),
+            "A write begins a new segment file if its timestamp or its arrival is this much later"
+                    + " than that of the file's first batch."),
     MAX_MESSAGE_BYTES(
             "max.message.bytes",
             ValueRule.size(0, Integer.MAX_VALUE),

@@ -9,6 +9,7 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.log.LogConfig;
 import io.kq.log.retention.RetentionPolicy;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.MessageLimits;
@@ -37,7 +38,7 @@ class TopicSettingsTest {
     private static List<Object> effect(Settings node, TopicImage topic) {
         TopicSettings settings = new TopicSettings(TopicDefaultKeys.values(node));
         return List.of(
-                settings.logConfig(topic), settings.retention(topic), settings.compaction(topic));
+                settings.logConfig(topic, MetadataImage.EMPTY), settings.retention(topic), settings.compaction(topic));
     }
 
     @ParameterizedTest
@@ -124,7 +125,7 @@ class TopicSettingsTest {
     void aBatchLimitAboveKqsOwnActsAsThat() {
         TopicImage topic = topic(Map.of("max.message.bytes", "2147483647"), false);
 
-        assertThat(TopicSettings.BUILT_IN.logConfig(topic).messageBytesMax())
+        assertThat(TopicSettings.BUILT_IN.logConfig(topic, MetadataImage.EMPTY).messageBytesMax())
                 .isEqualTo(MessageLimits.BATCH_BYTES_MAX);
     }
 

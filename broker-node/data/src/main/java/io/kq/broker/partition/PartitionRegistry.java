@@ -430,7 +430,7 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void open(TopicIdPartition id, HostedPartition here, TopicImage topic) {
-        LogConfig config = defaults.logConfig(topic);
+        LogConfig config = defaults.logConfig(topic, applied);
         Executor thread = found.contains(id) ? fileThreads : fileThreads.forNewLogs();
         CompletableFuture<PartitionLog> opening =
                 here.files().thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
@@ -487,7 +487,7 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void follow(TopicIdPartition id, HostedPartition here, TopicImage topic) {
-        here.configure(defaults.logConfig(topic));
+        here.configure(defaults.logConfig(topic, applied));
         if (!begun || guard.hasRefused()) {
             return;
         }
@@ -518,7 +518,7 @@ public final class PartitionRegistry implements AutoCloseable {
                 applied.topic(id.topicId())
                         .orElseThrow(() -> Routing.topicGone(applied, id.topicId()));
         store.delete(id);
-        return store.open(id, topic.name(), defaults.logConfig(topic));
+        return store.open(id, topic.name(), defaults.logConfig(topic, applied));
     }
 
     /** Ends the role and deletes the log. */

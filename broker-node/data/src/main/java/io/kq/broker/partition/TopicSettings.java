@@ -7,7 +7,9 @@ import io.kq.log.LogConfig.TimestampType;
 import io.kq.log.TimestampBounds;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.retention.RetentionPolicy;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -64,7 +66,9 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 number(TopicConfig.FLUSH_MESSAGES, topic), number(TopicConfig.FLUSH_MS, topic));
     }
 
-    LogConfig logConfig(TopicImage topic) {
+    LogConfig logConfig(TopicImage topic, MetadataImage image) {
+        // Rolling by timestamps lets retention delete backdated records earlier.
+        boolean agesByTimestamp = image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6);
         long messageBytesMax = number(TopicConfig.MAX_MESSAGE_BYTES, topic);
         return new LogConfig(
                 (int) number(TopicConfig.SEGMENT_BYTES, topic),
@@ -81,7 +85,8 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                         number(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS, topic)),
                 flushInterval(topic),
                 (int) number(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES, topic),
-                topic.mirror());
+                topic.mirror(),
+                agesByTimestamp);
     }
 
     /** Empty for {@code producer}, which names no codec. */

@@ -468,7 +468,7 @@ class MirrorIT {
 
     @Test
     void aCopyCompactsOnlyWhatItsSourceMayCompact() throws Exception {
-        source.create("t-policy", Map.of("segment.ms", "1", "min.cleanable.dirty.ratio", "0.01"));
+        source.create("t-policy", Map.of("segment.ms", "1", "max.compaction.lag.ms", "1", "min.cleanable.dirty.ratio", "0.01"));
         source.write("t-policy", "a1", "a2");
         Operator operator = mirror("policy");
         operator.awaitEnd("t-policy", 2);
@@ -496,6 +496,7 @@ class MirrorIT {
                 Map.of(
                         "segment.ms", "1",
                         "cleanup.policy", "compact",
+                        "max.compaction.lag.ms", "1",
                         "min.cleanable.dirty.ratio", "0.01");
         Map<String, Map<String, String>> held =
                 Map.of("t-hold-plain", expiring, "t-hold-tier", tiered, "t-hold-keys", compacted);
