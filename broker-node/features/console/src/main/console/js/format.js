@@ -89,7 +89,7 @@ export function toBase64(text) {
 
 /**
  * Bytes of a key or a value: {text, kind}, where kind is text, json or bytes. What is no UTF-8 is shown as hexadecimal
- * numbers.
+ * numbers, and so are control characters other than spacing and a log line's colour codes.
  */
 export function content(base64) {
   if (base64 === undefined || base64 === null) return { text: null, kind: "null" };
@@ -97,7 +97,7 @@ export function content(base64) {
   try {
     const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(raw);
     // eslint-disable-next-line no-control-regex
-    if (/[\x00-\x08\x0b\x0c\x0e-\x1f]/.test(text)) throw new TypeError("binary");
+    if (/[\x00-\x08\x0b\x0c\x0e-\x1f]/.test(text.replace(/\x1b\[[\d;]*[mK]/g, ""))) throw new TypeError("binary");
     return { text, kind: /^\s*[[{]/.test(text) && isJson(text) ? "json" : "text" };
   } catch {
     return { text: [...raw].map((byte) => byte.toString(16).padStart(2, "0")).join(" "), kind: "bytes" };

@@ -36,12 +36,13 @@ function jsonLine(topic, row, decode) {
 }
 
 /**
- * A spreadsheet runs a cell that starts like a formula, unless an apostrophe precedes it.
+ * A spreadsheet runs a cell that starts like a formula, unless an apostrophe precedes it. A plain number is no formula.
  * @param {string | null} text
  */
 function cell(text) {
   if (text === null) return "";
-  return `"${(/^(\s*[=+\-@＝＋－＠]|[\t\r\n])/.test(text) ? `'${text}` : text).replaceAll('"', '""')}"`;
+  const formula = /^(\s*[=+\-@＝＋－＠]|[\t\r\n])/.test(text) && !/^-\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text);
+  return `"${(formula ? `'${text}` : text).replaceAll('"', '""')}"`;
 }
 
 /** @param {Row} row */

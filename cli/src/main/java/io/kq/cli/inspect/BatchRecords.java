@@ -106,7 +106,7 @@ final class BatchRecords {
     }
 
     /** Nothing that a record holds may steer the terminal. */
-    private static String escaped(String text) {
+    static String escaped(String text) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -242,7 +242,7 @@ final class TextInspection implements InspectPrinter {
                 .forEach(
                         header ->
                                 text.append("  header ")
-                                        .append(header.key())
+                                        .append(BatchRecords.escaped(header.key()))
                                         .append('=')
                                         .append(BatchRecords.shown(header.value())));
         return text.toString();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /**
  * A key, value or header value.
@@ -14,16 +15,18 @@ import java.util.HexFormat;
 public record Content(String text, String hex) {
 
     private static final char REPLACEMENT = '\uFFFD';
+    private static final Pattern COLOUR_CODE = Pattern.compile("\\x1b\\[[\\d;]*[mK]");
 
     public static Content ofText(String text) {
         return new Content(text, "");
     }
 
-    /** Bytes are binary if they are not UTF-8, or have a control character other than spacing. */
+    /** Bytes are binary if they are not UTF-8, or have a control character other than spacing and colour codes. */
     public static Content ofBytes(byte[] bytes) {
         String text = new String(bytes, UTF_8);
+        String plain = COLOUR_CODE.matcher(text).replaceAll("");
         boolean binary =
-                text.chars().anyMatch(c -> c < ' ' && c != '\t' && c != '\n' && c != '\r')
+                plain.chars().anyMatch(c -> c < ' ' && c != '\t' && c != '\n' && c != '\r')
                         || (text.indexOf(REPLACEMENT) >= 0
                                 && !Arrays.equals(text.getBytes(UTF_8), bytes));
         return new Content(text, binary ? HexFormat.ofDelimiter(" ").formatHex(bytes) : "");

@@ -44,6 +44,8 @@ class TextSearchTest {
         assertThat(finds("FF 0a", "", record)).isTrue();
         assertThat(finds("hi", "", record)).isTrue();
         assertThat(Content.ofBytes(new byte[] {10, 'h', 'i'}).hex()).isEmpty();
+        assertThat(Content.ofBytes(new byte[] {27, '[', '3', '1', 'm', 'h'}).hex()).isEmpty();
+        assertThat(Content.ofBytes(new byte[] {27, 'h'}).hex()).isEqualTo("1b 68");
     }
 
     @Test
