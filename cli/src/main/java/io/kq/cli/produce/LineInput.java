@@ -112,7 +112,10 @@ final class LineInput {
             start = 0;
         }
         if (end == buffer.length) {
-            buffer = Arrays.copyOf(buffer, buffer.length * 2);
+            // Doubling once more, only to see that a line is too long, would exhaust the heap.
+            int doubled = buffer.length * 2;
+            int length = doubled < LINE_BYTES_MAX ? doubled : LINE_BYTES_MAX + BUFFER_BYTES;
+            buffer = Arrays.copyOf(buffer, length);
         }
         int count = in.read(buffer, end, buffer.length - end);
         if (count < 0) {

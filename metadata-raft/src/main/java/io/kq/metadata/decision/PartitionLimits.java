@@ -1,12 +1,16 @@
 package io.kq.metadata.decision;
 
+import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.BrokerLoads;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.heap.HeapCost;
 import io.kq.runtime.heap.StoreHeap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -77,17 +81,19 @@ public final class PartitionLimits {
                         "Delete topics");
             }
         }
-        checkSharedHeap(total, replicationFactor, image);
+        checkSharedHeap(added, replicationFactor, loads, image);
     }
 
     /** The controller's node stands for all, with the replicas of an average broker. */
-    private void checkSharedHeap(long total, int replicationFactor, MetadataImage image) {
+    private void checkSharedHeap(int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
+        long total = (long) loads.partitions() + added;
         long hostCount = Math.max(replicationFactor, image.replicaHosts().size());
         long bytesEach =
                 HeapCost.PARTITION
                         + (long) HeapCost.REPLICA * replicationFactor / Math.max(1, hostCount);
         long limit = heap.limit(committedCount.getAsInt(), assumed.partitionsMax(), bytesEach);
         if (total > limit && limit < assumed.partitionsMax()) {
+            rejectIfBrokersHoldFewer(limit, added, replicationFactor, loads, image);
             throw new RejectedException(
                             ErrorCode.LIMIT_EXCEEDED,
                             "The cluster would have "
@@ -100,6 +106,19 @@ public final class PartitionLimits {
                                     + " (KQ_HEAP_OPTS).")
                     .with("limit", Long.toString(limit))
                     .with("setting", SHARED_SETTING);
+        }
+    }
+
+    /** Of two limits that a request exceeds, the error names the lower one. */
+    private void rejectIfBrokersHoldFewer(
+            long limit, int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
+        List<Integer> hosts = image.replicaHosts().stream().map(BrokerImage::id).toList();
+        long free = hosts.stream().mapToLong(id -> freeReplicas(id, loads)).sum();
+        long hostable = loads.partitions() + free / Math.max(1, replicationFactor);
+        if (!hosts.isEmpty() && hostable < limit) {
+            int fullest =
+                    Collections.min(hosts, Comparator.comparingInt(id -> freeReplicas(id, loads)));
+            throw noCapacity(added, replicationFactor, fullest, loads);
         }
     }
 

@@ -207,6 +207,16 @@ class PartitionLimitsTest {
     }
 
     @Test
+    void errorNamesTheBrokersLimitIfItIsBelowThatOfTheSharedHeap() {
+        quorum.freeStoreBytes =
+                20L * (HeapCost.PARTITION + HeapCost.REPLICA) - quorum.storeReserveBytes / 2;
+
+        assertThat(reject(topic("a", 30, 3)).metadata())
+                .containsEntry("setting", "max.broker.partitions")
+                .containsEntry("limit", "10");
+    }
+
+    @Test
     void partitionsAreRejectedWhenOtherStoresHaveUsedUpTheSharedHeap() {
         accept(topic("a", 2, 3));
         quorum.freeStoreBytes = 0;
