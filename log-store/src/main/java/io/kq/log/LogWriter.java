@@ -211,9 +211,7 @@ final class LogWriter {
         try {
             requireOpen();
             RunChoice.Rules rules = new AppendChecks.LeaderRules();
-            List<StampedBatch> run =
-                    producers.checkReplicated(
-                            chooseRun(batches, config, rules));
+            List<StampedBatch> run = producers.checkReplicated(chooseRun(batches, config, rules));
             write(run, config, nowMillis);
             return run;
         } finally {

@@ -138,7 +138,14 @@ final class ReplicaLog implements PartitionLog {
                 new ReplicaTiering(
                         contents, reads, choice, writer.producers(), syncer, head, services);
         this.compactor =
-                new LogCompactor(directory, services, transactions, choice, syncer, checkpointing, this::config);
+                new LogCompactor(
+                        directory,
+                        services,
+                        transactions,
+                        choice,
+                        syncer,
+                        checkpointing,
+                        this::config);
         if (!recovered.report().clean()) {
             queueIndexing();
             queueSync();

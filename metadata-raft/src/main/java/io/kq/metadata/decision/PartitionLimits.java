@@ -85,7 +85,8 @@ public final class PartitionLimits {
     }
 
     /** The controller's node stands for all, with the replicas of an average broker. */
-    private void checkSharedHeap(int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
+    private void checkSharedHeap(
+            int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
         long total = (long) loads.partitions() + added;
         long hostCount = Math.max(replicationFactor, image.replicaHosts().size());
         long bytesEach =

@@ -38,7 +38,9 @@ class TopicSettingsTest {
     private static List<Object> effect(Settings node, TopicImage topic) {
         TopicSettings settings = new TopicSettings(TopicDefaultKeys.values(node));
         return List.of(
-                settings.logConfig(topic, MetadataImage.EMPTY), settings.retention(topic), settings.compaction(topic));
+                settings.logConfig(topic, MetadataImage.EMPTY),
+                settings.retention(topic),
+                settings.compaction(topic));
     }
 
     @ParameterizedTest

@@ -468,7 +468,15 @@ class MirrorIT {
 
     @Test
     void aCopyCompactsOnlyWhatItsSourceMayCompact() throws Exception {
-        source.create("t-policy", Map.of("segment.ms", "1", "max.compaction.lag.ms", "1", "min.cleanable.dirty.ratio", "0.01"));
+        source.create(
+                "t-policy",
+                Map.of(
+                        "segment.ms",
+                        "1",
+                        "max.compaction.lag.ms",
+                        "1",
+                        "min.cleanable.dirty.ratio",
+                        "0.01"));
         source.write("t-policy", "a1", "a2");
         Operator operator = mirror("policy");
         operator.awaitEnd("t-policy", 2);

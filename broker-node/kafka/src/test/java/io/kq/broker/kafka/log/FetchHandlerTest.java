@@ -356,8 +356,7 @@ class FetchHandlerTest {
     @Test
     void emptyBatchAtTheEndOfALogDoesNotEndTheWait() {
         Requests topic = compacted("ree");
-        CompletableFuture<Reply> reply =
-                startWaiting(node.connect(ApiKeys.FETCH), topic.fetch(1));
+        CompletableFuture<Reply> reply = startWaiting(node.connect(ApiKeys.FETCH), topic.fetch(1));
 
         node.write(topic, keyed());
 

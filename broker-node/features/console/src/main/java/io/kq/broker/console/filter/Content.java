@@ -21,7 +21,10 @@ public record Content(String text, String hex) {
         return new Content(text, "");
     }
 
-    /** Bytes are binary if they are not UTF-8, or have a control character other than spacing and colour codes. */
+    /**
+     * Bytes are binary if they are not UTF-8, or have a control character other than spacing and
+     * colour codes.
+     */
     public static Content ofBytes(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         String plain = COLOUR_CODE.matcher(text).replaceAll("");
