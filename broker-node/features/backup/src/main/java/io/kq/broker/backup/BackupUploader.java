@@ -147,6 +147,10 @@ public final class BackupUploader {
             return false;
         }
         ClusterBackup metadata = MetadataBackup.of(image, clock.epochMillis());
+        BackupPosition position = new BackupPosition(backups);
+        if (uploaded == null) {
+            position.preserveIfAhead(image.cluster());
+        }
         if (groups == null) {
             groups = backups.newestGroupsOf(metadata.clusterId());
         }
@@ -155,6 +159,7 @@ public final class BackupUploader {
         if (controlled.get().isEmpty() || !ownership.check()) {
             return false;
         }
+        position.record(image.cluster());
         backups.add(backup);
         uploaded = image;
         // Only queues fall back on earlier offsets, and the others can be many.

@@ -163,7 +163,7 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
     /** Those that the store keeps of any topic. */
     List<String> inStore() throws ObjectStoreException {
         List<String> copies = new ArrayList<>();
-        if (!store.list(TierKeys.SET_ASIDE, "", 1).isEmpty()) {
+        if (!store.list(TierKeys.SET_ASIDE + TierKeys.TOPICS, "", 1).isEmpty()) {
             copies.add(
                     "The objects that kq server reclaim moved to "
                             + TierKeys.SET_ASIDE

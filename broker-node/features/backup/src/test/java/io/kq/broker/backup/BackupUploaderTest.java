@@ -8,6 +8,7 @@ import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStore;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
@@ -23,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupUploaderTest {
 
@@ -122,6 +125,43 @@ class BackupUploaderTest {
         stepAfter(INTERVAL);
 
         assertThat(earlierGroups).isEqualTo(queues);
+    }
+
+    private static MetadataImage afterBatch(long sequence, long termStartMillis) {
+        List<ControllerTerm> terms = List.of(new ControllerTerm(1, 1, termStartMillis));
+        return ImageRecords.restore(
+                List.of(
+                        new ClusterCreated("a", 1, 1, sequence, terms),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_6)),
+                1,
+                1);
+    }
+
+    /** The second quorum has passed the lost sequence again, in a term of its own. */
+    @ParameterizedTest
+    @CsvSource({"20, 7, true", "60, 8, true", "50, 7, false", "60, 7, false"})
+    void newestBackupOutlivesAQuorumThatHasLostItsMetadata(
+            long sequence, long termStartMillis, boolean isLost) throws Exception {
+        image = afterBatch(50, 7);
+        stepAfter(Duration.ZERO);
+        String newest = backups.keysOf("a").get(0);
+        byte[] bytes = store.get(newest);
+        controls = false;
+        stepAfter(INTERVAL);
+
+        image = afterBatch(sequence, termStartMillis);
+        controls = true;
+        for (int i = 0; i < 2 * StoredBackups.KEPT_COUNT; i++) {
+            stepAfter(INTERVAL);
+        }
+
+        assertThat(store.listAll("set-aside/"))
+                .hasSize(isLost ? 1 : 0)
+                .allSatisfy(
+                        kept -> {
+                            assertThat(kept.key()).isEqualTo("set-aside/" + newest);
+                            assertThat(store.get(kept.key())).isEqualTo(bytes);
+                        });
     }
 
     @Test

@@ -1,0 +1,80 @@
+package io.kq.broker.backup;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.kq.log.remote.ObjectContent;
+import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import io.kq.metadata.record.ControllerTerm;
+import io.kq.metadata.record.FeatureLevel;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records which metadata batch a cluster's newest backup has. Voters that start from older volumes
+ * may have no other evidence that they have lost metadata, and their uploads would soon replace the
+ * only backups that have it. Blocking.
+ */
+record BackupPosition(StoredBackups backups) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupPosition.class);
+
+    private static final String PREFIX = "positions/";
+
+    /** Called before each upload, so that no backup is ahead of the position. */
+    void record(ClusterInfo cluster) throws ObjectStoreException {
+        if (cluster.metadataVersion() >= FeatureLevel.METADATA_0_6) {
+            String position = positionAt(cluster.lastBatchSequence(), cluster);
+            backups.store()
+                    .put(PREFIX + cluster.id(), ObjectContent.of(position.getBytes(US_ASCII)));
+        }
+    }
+
+    /** Copies the newest backup to {@code set-aside/} unless the quorum has all that it had. */
+    void preserveIfAhead(ClusterInfo cluster) throws ObjectStoreException {
+        if (read(cluster).filter(position -> !includes(cluster, position)).isEmpty()) {
+            return;
+        }
+        Optional<StoredBackups.Stored> newest =
+                backups.firstUsable(backups.keysOf(cluster.id()), reason -> {});
+        if (newest.isPresent()) {
+            String key = TierKeys.SET_ASIDE + newest.get().key();
+            backups.write(key, newest.get().backup());
+            LOG.error(
+                    "The quorum has lost metadata that the object store's newest backup has. To"
+                            + " recover it, restore from this copy key={}",
+                    key);
+        }
+    }
+
+    private Optional<String> read(ClusterInfo cluster) throws ObjectStoreException {
+        try {
+            return Optional.of(new String(backups.store().get(PREFIX + cluster.id()), US_ASCII));
+        } catch (ObjectStoreException e) {
+            if (e.kind() != ObjectStoreException.Kind.NOT_FOUND) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** A damaged position proves nothing, so it counts as lost. */
+    private static boolean includes(ClusterInfo cluster, String position) {
+        if (!position.matches("\\d{1,18} \\d{1,18}")) {
+            return false;
+        }
+        long sequence = Long.parseLong(position, 0, position.indexOf(' '), 10);
+        return sequence <= cluster.lastBatchSequence()
+                && (cluster.mayHaveDroppedTermAt(sequence)
+                        || position.equals(positionAt(sequence, cluster)));
+    }
+
+    /** A rolled-back quorum uses a sequence again, but in a term that began at another time. */
+    private static String positionAt(long sequence, ClusterInfo cluster) {
+        return sequence
+                + " "
+                + cluster.termAt(sequence).map(ControllerTerm::startedAtMillis).orElse(0L);
+    }
+}
