@@ -10,6 +10,7 @@ import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.BatchValidator;
 import io.kq.log.PartitionLog;
+import io.kq.log.producer.ProducerState;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
@@ -21,6 +22,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.HashMap;
@@ -109,7 +111,7 @@ public final class QueueHolds implements Holder {
     @Override
     public void admit(PartitionLeader leader, BatchBytes batch) {
         Full state = full.get(leader);
-        if (state != null) {
+        if (state != null && !isRetry(leader.log(), batch.header())) {
             throw rejection(leader.partition(), state.hold());
         }
         // Only clusters that use delays pay for reading the batches that need no validation.
@@ -124,6 +126,16 @@ public final class QueueHolds implements Holder {
                 && BatchValidator.findsDeliveryTime(batch)) {
             recorder.onScheduledJob(topic);
         }
+    }
+
+    /** The log acknowledges a batch that it already has. A rejection would report it as lost. */
+    private static boolean isRetry(PartitionLog log, RecordBatchHeader header) {
+        ProducerState producer =
+                header.producerId() < 0 ? null : log.producers().get(header.producerId());
+        return producer != null
+                && producer.epoch() == header.producerEpoch()
+                && producer.lastBatches().stream()
+                        .anyMatch(stored -> stored.lastSequence() == header.lastSequence());
     }
 
     /** Names no group, because a producer need not be allowed to describe it. */
