@@ -233,7 +233,7 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public List<AppendOutcome> appendRun(List<BatchBytes> batches, int epoch, long nowMillis) {
-        return writer.appendRun(batches, AppendOrigin.PRODUCER, epoch, config, nowMillis);
+        return transactions.append(batches, AppendOrigin.PRODUCER, epoch, nowMillis);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.kq.log.segment.LogContents;
 import io.kq.log.segment.SegmentList;
 import io.kq.log.slice.CommittedSlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.TransactionMarker;
@@ -42,7 +43,11 @@ record ReplicaTransactions(
         if (origin instanceof AppendOrigin.Producer
                 || origin instanceof AppendOrigin.Enlisted
                 || origin instanceof AppendOrigin.Continuing) {
-            return writer.appendRun(batches, origin, leaderEpoch, log.config(), nowMillis);
+            try {
+                return writer.appendRun(batches, origin, leaderEpoch, log.config(), nowMillis);
+            } catch (RejectedException e) {
+                return List.of(RebuiltRetry.find(log, batches.get(0), e).orElseThrow(() -> e));
+            }
         }
         MirrorAppends mirror = new MirrorAppends(writer, contents, log.config());
         if (origin instanceof AppendOrigin.Mirror) {

@@ -38,6 +38,9 @@ public final class ProducerTable {
     /** Marks an OUT_OF_ORDER_SEQUENCE error for a producer of which the log has no batch. */
     public static final String FIRST_BATCH = "first_batch";
 
+    /** In that error, the offset of a batch with the same sequences but other bytes. */
+    public static final String SAME_SEQUENCES_AT = "same_sequences_at";
+
     /** For so long a marker must be remembered: requests of its transaction may still arrive. */
     private static final long MARKER_KEPT_MILLIS = Duration.ofMinutes(5).toMillis();
 
@@ -223,12 +226,16 @@ public final class ProducerTable {
             return Optional.empty();
         }
         Optional<SequencedBatch> original = findOriginal(header, known);
-        if (original.isEmpty()) {
-            boolean taken =
-                    known.lastBatches().stream().anyMatch(one -> one.hasSequencesOf(header));
-            throw outOfOrder(header, expected + (taken ? " or the same records as before" : ""));
+        if (original.isPresent()) {
+            return original;
         }
-        return original;
+        for (SequencedBatch batch : known.lastBatches()) {
+            if (batch.baseOffset() >= inheritedEndOffset && batch.hasSequencesOf(header)) {
+                throw outOfOrder(header, expected + " or the same records as before")
+                        .with(SAME_SEQUENCES_AT, Long.toString(batch.baseOffset()));
+            }
+        }
+        throw outOfOrder(header, String.valueOf(expected));
     }
 
     private Optional<SequencedBatch> findOriginal(RecordBatchHeader header, ProducerState known) {
