@@ -71,7 +71,7 @@ record AccessComparison(Round round, List<String> topics) {
                                 sides.source(),
                                 sides.local(),
                                 resources,
-                                (who, resource, wider) -> wider)
+                                (who, resource, operation, wider) -> wider)
                         .byPrincipal());
     }
 

@@ -38,7 +38,7 @@ final class AccessDiff {
     /** Selects the changes that count. */
     interface Relevance {
         /** {@code wider}: only this cluster allows it. */
-        boolean test(Principal who, Resource resource, boolean wider);
+        boolean test(Principal who, Resource resource, AclOperation operation, boolean wider);
     }
 
     AccessDiff(
@@ -103,7 +103,10 @@ final class AccessDiff {
                         changes(resource, matching(there, resource), matching(here, resource)));
             }
         }
-        changes.removeIf(change -> !relevance.test(who, change.resource(), change.wider()));
+        changes.removeIf(
+                change ->
+                        !relevance.test(
+                                who, change.resource(), change.operation(), change.wider()));
         return changes;
     }
 

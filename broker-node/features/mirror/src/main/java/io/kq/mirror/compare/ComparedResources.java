@@ -5,6 +5,7 @@ import io.kq.mirror.sync.MirrorScope;
 import io.kq.mirror.sync.Names;
 import io.kq.mirror.sync.Round;
 import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
@@ -51,7 +52,7 @@ final class ComparedResources implements AccessDiff.Relevance {
     }
 
     @Override
-    public boolean test(Principal who, Resource resource, boolean wider) {
+    public boolean test(Principal who, Resource resource, AclOperation operation, boolean wider) {
         if (scope.isWholeCluster() || mirrored.contains(resource)) {
             return true;
         }
@@ -60,8 +61,11 @@ final class ComparedResources implements AccessDiff.Relevance {
         if (wider) {
             return onlyTheSources;
         }
-        // A topic that does not exist yet gets its ACLs with its copy.
-        return resource.type() != ResourceType.TOPIC && (onlyTheSources || scope.usesCopies(who));
+        // A later topic gets its ACLs with its copy, unless it is created here after the cutover.
+        boolean needed =
+                resource.type() != ResourceType.TOPIC
+                        || (scope.isUnfiltered() && operation == AclOperation.CREATE);
+        return needed && (onlyTheSources || scope.usesCopies(who));
     }
 
     /** The mirror's resources, and a name for each other case that the ACLs tell apart. */

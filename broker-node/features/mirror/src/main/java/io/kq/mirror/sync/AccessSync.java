@@ -80,11 +80,7 @@ record AccessSync(Round round, Takeover takeover) {
             BooleanSupplier beforeAllowing) {
         MirrorScope scope = MirrorScope.of(round, source);
         Set<AclBinding> local = round.image().acls().bindings();
-        Set<AclBinding> withdrawn =
-                local.stream()
-                        .filter(types)
-                        .filter(scope::mustWithdraw)
-                        .collect(Collectors.toSet());
+        Set<AclBinding> withdrawn = scope.withdrawn();
         Set<AclBinding> narrowed =
                 narrowed(
                         source.stream()
@@ -128,16 +124,7 @@ record AccessSync(Round round, Takeover takeover) {
     }
 
     private static boolean restrictsAny(AclBinding denial, List<AclBinding> grants) {
-        return grants.stream()
-                .filter(grant -> AclPatterns.overlap(denial, grant))
-                .map(AclBinding::principal)
-                .anyMatch(who -> mayBeSameClient(who, denial.principal()));
-    }
-
-    private static boolean mayBeSameClient(Principal one, Principal other) {
-        return one.equals(other)
-                || Stream.of(one, other)
-                        .anyMatch(who -> who.isGroup() || who.equals(Principal.ANYBODY));
+        return grants.stream().anyMatch(grant -> AclPatterns.mayRestrict(denial, grant));
     }
 
     /** Replaces each pattern that reaches too far by a literal ACL for each copy that it covers. */

@@ -1,9 +1,12 @@
 package io.kq.mirror.sync;
 
 import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.PatternType;
+import io.kq.protocol.acl.Principal;
 import java.util.NavigableSet;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** The names that an ACL applies to. Pure. */
 final class AclPatterns {
@@ -37,6 +40,19 @@ final class AclPatterns {
     static boolean overlap(AclBinding one, AclBinding other) {
         return one.type() == other.type()
                 && (matches(one, prefix(other)) || matches(other, prefix(one)));
+    }
+
+    /** Whether it denies something that the grant may allow. Ignores operations and hosts. */
+    static boolean mayRestrict(AclBinding acl, AclBinding grant) {
+        return acl.permission() == AclPermission.DENY
+                && overlap(acl, grant)
+                && mayBeSameClient(acl.principal(), grant.principal());
+    }
+
+    private static boolean mayBeSameClient(Principal one, Principal other) {
+        return one.equals(other)
+                || Stream.of(one, other)
+                        .anyMatch(who -> who.isGroup() || who.equals(Principal.ANYBODY));
     }
 
     /** The same rule for a single name. */

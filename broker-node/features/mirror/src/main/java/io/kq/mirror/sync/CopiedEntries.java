@@ -64,7 +64,7 @@ public final class CopiedEntries {
     /**
      * Reports each topic that was created here and is subject to a copied entry: the topic is
      * younger than the entry, or a version before 0.6.0 has copied it. The sync takes back only
-     * what {@link MirrorScope#mustWithdraw} names, because applications may depend on the rest.
+     * what {@link MirrorScope#withdrawn} names, because applications may depend on the rest.
      */
     public static void reportOwnTopics(Round round) {
         MetadataImage image = round.image();
@@ -120,7 +120,7 @@ public final class CopiedEntries {
         for (Entry entry : entries) {
             if (entry.origin() == Origin.CREATED
                     && entry.conflict().isEmpty()
-                    && !followsAnotherMirror(entry)) {
+                    && !target.isNotedByAnotherMirror(entry.note())) {
                 entry.delete().run();
             } else {
                 staying.add(entry.name());
@@ -134,12 +134,5 @@ public final class CopiedEntries {
                                     ? " So do " + (staying.size() - 1) + " more copied entries."
                                     : ""));
         }
-    }
-
-    private boolean followsAnotherMirror(Entry entry) {
-        var mirrors = target.image().mirrors();
-        return mirrors.links().keySet().stream()
-                .filter(name -> !name.equals(target.mirror()))
-                .anyMatch(name -> mirrors.note(name, entry.note()).isPresent());
     }
 }

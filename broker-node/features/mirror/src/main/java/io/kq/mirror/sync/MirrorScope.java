@@ -14,6 +14,7 @@ import io.kq.protocol.quota.QuotaEntity;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -211,7 +212,7 @@ public final class MirrorScope {
         }
         return switch (acl.type()) {
             case TOPIC ->
-                    Optional.of(AclPatterns.matching(acl, topics.own()))
+                    Optional.of(ownTopicsMatchedBy(acl))
                             .filter(matched -> !matched.isEmpty())
                             .map(Conflict::withTopics);
             case CLUSTER -> Optional.of(withApplications("the whole cluster"));
@@ -219,16 +220,56 @@ public final class MirrorScope {
         };
     }
 
+    /** The copied ACLs to take back from own topics: those whose deletion widens no access. */
+    Set<AclBinding> withdrawn() {
+        List<AclBinding> acls =
+                rules.bindings().stream().filter(acl -> acl.type() == ResourceType.TOPIC).toList();
+        Set<AclBinding> withdrawn =
+                acls.stream()
+                        .filter(this::precedesOwnTopic)
+                        .collect(Collectors.toCollection(HashSet::new));
+        if (withdrawn.isEmpty()) {
+            return withdrawn;
+        }
+        if (target.local().accessSettings().allowsIfNoAcl().orElseThrow()) {
+            Set<String> opened = new HashSet<>(topics.own());
+            acls.stream()
+                    .filter(acl -> !withdrawn.contains(acl))
+                    .forEach(acl -> ownTopicsMatchedBy(acl).forEach(opened::remove));
+            withdrawn.removeIf(acl -> !Collections.disjoint(opened, ownTopicsMatchedBy(acl)));
+        }
+        List<AclBinding> stayingGrants =
+                acls.stream()
+                        .filter(acl -> acl.permission() == AclPermission.ALLOW)
+                        .filter(acl -> !withdrawn.contains(acl) || followsAnotherMirror(acl))
+                        .toList();
+        withdrawn.removeIf(
+                acl -> stayingGrants.stream().anyMatch(grant -> restrictsOnOwnTopic(acl, grant)));
+        return withdrawn;
+    }
+
+    private boolean restrictsOnOwnTopic(AclBinding acl, AclBinding grant) {
+        return AclPatterns.mayRestrict(acl, grant)
+                && ownTopicsMatchedBy(acl).stream()
+                        .anyMatch(topic -> AclPatterns.matches(grant, topic));
+    }
+
+    private boolean followsAnotherMirror(AclBinding acl) {
+        return target.isNotedByAnotherMirror(MirrorNotes.acl(acl));
+    }
+
+    private SortedSet<String> ownTopicsMatchedBy(AclBinding acl) {
+        return AclPatterns.matching(acl, topics.own());
+    }
+
     /**
      * Whether the mirror has created it before an own topic that it applies to. Once applications
      * have moved here, such a topic may be theirs, and the ACL stays.
      */
-    boolean mustWithdraw(AclBinding acl) {
-        if (acl.type() != ResourceType.TOPIC || hasCutover) {
-            return false;
-        }
-        SortedSet<String> matched = AclPatterns.matching(acl, topics.own());
-        return !matched.isEmpty()
+    private boolean precedesOwnTopic(AclBinding acl) {
+        SortedSet<String> matched = ownTopicsMatchedBy(acl);
+        return !hasCutover
+                && !matched.isEmpty()
                 && target.read(MirrorNotes.acl(acl)).equals(Optional.of(MirrorNotes.Origin.CREATED))
                 && Collections.disjoint(topics.moved(), matched);
     }

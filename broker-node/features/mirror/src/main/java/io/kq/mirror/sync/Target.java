@@ -143,4 +143,11 @@ public record Target(
     public boolean isUpgraded() {
         return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;
     }
+
+    boolean isNotedByAnotherMirror(MirrorNotes.Key<?> key) {
+        var mirrors = image().mirrors();
+        return mirrors.links().keySet().stream()
+                .filter(name -> !name.equals(mirror()))
+                .anyMatch(name -> mirrors.note(name, key).isPresent());
+    }
 }

@@ -99,7 +99,7 @@ class AccessDiffTest {
                                             source.model(),
                                             local.model(),
                                             resources,
-                                            (who, resource, wider) -> true)
+                                            (who, resource, operation, wider) -> true)
                                     .byPrincipal()
                                     .isEmpty())
                     .as("%s%n%s", source, local)

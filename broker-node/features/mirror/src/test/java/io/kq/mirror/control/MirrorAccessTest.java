@@ -169,6 +169,72 @@ class MirrorAccessTest {
         assertThat(health()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "User:guest READ *, User:guest READ *",
+        "User:guest READ payroll, User:guest READ pay*",
+        "User:* READ pay*, User:guest READ payroll",
+        "Group:staff READ *, User:guest READ *",
+        "User:guest READ *, Group:staff READ *"
+    })
+    void aCopiedDenialStaysWhileItRestrictsAGrantOnALaterTopic(String grant, String denial) {
+        String[] imported = {"acl ALLOW " + grant, "member guest"};
+        add(source, imported);
+        add(local, imported);
+        create(MirrorSelection.ALL);
+        add(source, "acl DENY " + denial);
+        mirror.sync();
+        west.createTopic("payroll", Map.of());
+
+        syncFully();
+        assertThat(allows("guest", "payroll")).isFalse();
+        assertThat(health()).hasSize(1);
+        assertThatThrownBy(() -> mirror.promote(false))
+                .hasMessageContaining("access:Topic:payroll");
+
+        remove(source, "acl DENY " + denial, "member guest");
+        syncFully();
+        assertThat(allows("guest", "payroll")).isFalse();
+        mirror.run(new MirrorCommand.Delete(true));
+        assertThat(allows("guest", "payroll")).isFalse();
+    }
+
+    @Test
+    void aDenialThatHadToStayIsReplacedOnceItIsDeletedHere() {
+        add(source, "acl DENY User:hr READ *");
+        create(MirrorSelection.ALL);
+        west.createTopic("payroll", Map.of());
+        add(local, "acl ALLOW User:hr READ payroll");
+        assertThat(health()).hasSize(1);
+
+        remove(local, "acl DENY User:hr READ *");
+
+        assertThat(health()).isEmpty();
+        assertThat(localEntries())
+                .containsExactly("acl ALLOW User:hr READ payroll", "acl DENY User:hr READ orders");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALLOW", "DENY"})
+    void theLastAclOfALaterTopicStaysIfEverybodyMayUseATopicWithoutAcls(String permission) {
+        Optional<Boolean> on = Optional.of(true);
+        east.access = new AccessSettings(on, east.access.superUsers(), on, on);
+        west.access = east.access;
+        String copied = "acl " + permission + " User:audit READ ";
+        add(source, copied + "*");
+        create(MirrorSelection.ALL);
+        west.createTopic("payroll", Map.of());
+
+        syncFully();
+        assertThat(localEntries()).containsExactly(copied + "*");
+        assertThat(health()).hasSize(1);
+
+        add(local, "acl ALLOW User:hr READ payroll");
+        assertThat(health()).isEmpty();
+        assertThat(localEntries())
+                .containsExactlyInAnyOrder("acl ALLOW User:hr READ payroll", copied + "orders");
+    }
+
     @Test
     void aCopiedClusterAclIsReportedOnceTheClusterHasATopicOfItsOwn() {
         add(source, "acl ALLOW User:ops ALTER CLUSTER:kafka-cluster");
@@ -281,6 +347,21 @@ class MirrorAccessTest {
         assertThat(mirror.verify().differences())
                 .anyMatch(line -> line.contains("User:hr has a password on the source, but none"))
                 .anyMatch(line -> line.contains("User:bob may READ TOPIC 'orders' on the source"));
+    }
+
+    @Test
+    void aLostRightToCreateTopicsIsADifference() {
+        west.createTopic("canary", Map.of());
+        add(source, "acl ALLOW User:app ALL *");
+        create(MirrorSelection.ALL);
+
+        assertThat(mirror.verify().differences())
+                .singleElement()
+                .asString()
+                .contains("User:app may CREATE", "on the source, but not here");
+
+        create(MirrorSelection.ALL, "scope:canary");
+        assertThat(mirror.verify().differences()).isEmpty();
     }
 
     @Test

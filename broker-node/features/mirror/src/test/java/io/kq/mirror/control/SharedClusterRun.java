@@ -1,6 +1,7 @@
 package io.kq.mirror.control;
 
 import static io.kq.mirror.control.ApplicationModel.ABSENT;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.image.TopicImage;
@@ -176,24 +177,39 @@ final class SharedClusterRun {
 
     private void createOwnTopic() {
         String name = "own" + next();
+        repeat(
+                4,
+                () -> {
+                    String permission = pick(List.of("ALLOW", "DENY"));
+                    set(source, acl(permission, pick(PRINCIPALS), name + "*"), "yes");
+                    act("sync", mirror::sync);
+                });
         events.accept("later " + name);
         target.createTopic(name, Map.of());
+        if (random.nextBoolean()) {
+            set(target, acl("ALLOW", pick(PRINCIPALS), name), "yes");
+        }
+        List<String> topic = List.of(name);
+        Set<String> before = rules(target).access(USERS, topic).keySet();
         if (!listsTopics) {
             act("sync", mirror::sync);
         }
+        Set<String> after = rules(target).access(USERS, topic).keySet();
+        assertThat(after).as("access to a later topic after a sync").isSubsetOf(before);
         ownOf(target).add(name);
 
         Map<String, String> withoutMirror = new Facts(target).read();
         withoutMirror
                 .keySet()
                 .removeIf(key -> key.startsWith("acl ") && !writtenOnTarget.contains(key));
-        List<String> topic = List.of(name);
-        if (!rules(target)
-                .access(USERS, topic)
-                .equals(new AccessRules(withoutMirror).access(USERS, topic))) {
-            assertThat(!listsTopics && !moved.isEmpty())
-                    .as("a copied ACL applies to a later topic only for moved applications")
-                    .isTrue();
+        Set<String> granted = new AccessRules(withoutMirror).access(USERS, topic).keySet();
+        if (moved.isEmpty()) {
+            assertThat(after)
+                    .as("before a cutover, a sync takes back the copied grants and nothing else")
+                    .isEqualTo(granted.stream().filter(before::contains).collect(toSet()));
+        }
+        if (!after.equals(granted)) {
+            assertThat(listsTopics).as("a filtered mirror's ACL applies to it").isFalse();
             assertThat(mirror.verify().differences()).anyMatch(line -> line.contains(name));
         }
     }
