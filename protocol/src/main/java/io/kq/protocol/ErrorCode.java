@@ -192,7 +192,7 @@ public enum ErrorCode {
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
             "The batch's sequence number does not follow the previous one: an earlier batch is"
-                    + " missing."),
+                    + " missing, or a stored batch has that number and other records."),
     UNKNOWN_PRODUCER_ID(
             Retry.NEVER,
             Status.FAILED_PRECONDITION,
