@@ -2,16 +2,17 @@ package io.kq.broker.partition.core.leader;
 
 import io.kq.broker.partition.core.leader.LeaderInput.Acknowledged;
 
-/** The rule by which an acknowledgement counts (rule 13). */
+/** Decides whether a follower's acknowledgement counts for the high watermark (rule 13). */
 @FunctionalInterface
 public interface AckCheck {
 
-    /** Whether what {@code acknowledged} says is about the follower's present copy. */
+    /** Whether the acknowledgement describes the follower's current log. */
     boolean counts(Acknowledged acknowledged, FollowerProgress progress, LeaderState state);
 
     /**
-     * It was made in the leader's epoch (R11), by the registered incarnation (R12), in its present
-     * generation, and of nothing that the leader does not have.
+     * Requires the leader's epoch (R11), the registered broker epoch (R12) and the current
+     * generation, because the follower may have truncated or lost records since an earlier one. The
+     * offset must also be within the leader's log.
      */
     AckCheck STRICT =
             (acknowledged, progress, state) ->

@@ -1,23 +1,23 @@
 package io.kq.broker.partition.core.leader;
 
-/** Whether a leader takes a write (rules 27, 28 and 2). */
+/** Whether a leader accepts a write, or why it rejects it (rules 27, 28 and 2). */
 public enum Admission {
     TAKEN,
-    /** The epoch is over. */
+    /** The leader has resigned. */
     NOT_LEADING,
-    /** There are fewer committed members of the ISR than asked for. */
+    /** The committed ISR is smaller than {@code min.insync.replicas}. */
     NOT_ENOUGH_REPLICAS,
     /**
-     * No controller has answered for a session's length: others may lead meanwhile, and nobody but
-     * the leader would have what it takes.
+     * No controller has responded for a session timeout. Another replica may lead by now, so a
+     * write that only this leader stores could be lost.
      */
     CONTROLLER_LOST;
 
     /**
-     * Judges a write.
+     * Decides on a write that requires the minimum ISR.
      *
-     * @param waitsForAll it is acknowledged by all of the ISR or not at all: then a leader that was
-     *     replaced without knowing finds out in time
+     * @param waitsForAll whether it has acks=all. Such a write is safe without a controller,
+     *     because a leader that was replaced cannot get it acknowledged by the whole ISR
      */
     public static Admission of(LeaderState state, boolean waitsForAll) {
         return of(state, waitsForAll, true);
@@ -26,8 +26,8 @@ public enum Admission {
     /**
      * The same for a write that may be exempt from the minimum ISR.
      *
-     * @param needsMinIsr false: the write is taken below the minimum. The high watermark does not
-     *     move then (rule 14), so it stays uncommitted until enough replicas have it.
+     * @param needsMinIsr if false, the write is accepted below the minimum. The high watermark does
+     *     not move then (rule 14), so it stays uncommitted until enough replicas have it.
      */
     public static Admission of(LeaderState state, boolean waitsForAll, boolean needsMinIsr) {
         if (state.resigned()) {

@@ -1,18 +1,19 @@
 package io.kq.broker.partition.core.leader;
 
 /**
- * What a leader knows of one follower in its epoch.
+ * A leader's immutable record of one follower's replication progress in the current epoch.
  *
- * @param brokerEpoch of the incarnation that this is about: the registered one (R12)
- * @param generation of its newest subscription, 0 before the first
- * @param endOffset how far it acknowledged in this epoch and generation, {@link #NO_END} before
- *     that. Invariant: never falls within a generation
+ * @param brokerEpoch the follower's registered broker epoch; no other incarnation counts (R12)
+ * @param generation the generation of its latest subscription, or 0 before the first
+ * @param endOffset the end that it acknowledged in this epoch and generation, or {@link #NO_END}.
+ *     Invariant: never decreases within a generation
  * @param logStartOffset the durable log start that it reported with {@code endOffset}
- * @param caughtUpNanos a time at which it had all that the leader had then, at the latest
- * @param markOffset the leader's log end at {@code markNanos}: once it is reached, the follower had
- *     caught up with that time
- * @param subscribed it can be pushed to
- * @param failed it said that its disk takes no more writes
+ * @param caughtUpNanos the latest time for which it is known to have all that the leader had then,
+ *     like Kafka's {@code lastCaughtUpTimeMs}
+ * @param markOffset the leader's log end at {@code markNanos}. When the follower reaches it, {@code
+ *     caughtUpNanos} advances to that time
+ * @param subscribed whether it has an active subscription
+ * @param failed it has reported that its disk accepts no more writes
  */
 public record FollowerProgress(
         int replica,
@@ -29,7 +30,7 @@ public record FollowerProgress(
     /** It has not acknowledged anything in this epoch and generation. */
     public static final long NO_END = -1;
 
-    /** A follower that has not been heard of; its lag counts from now. */
+    /** A follower that has not subscribed yet. Its lag counts from now. */
     static FollowerProgress unheard(int replica, long brokerEpoch, long logEnd, long nowNanos) {
         return new FollowerProgress(
                 replica, brokerEpoch, 0, NO_END, 0, nowNanos, logEnd, nowNanos, false, false);
@@ -39,7 +40,7 @@ public record FollowerProgress(
         return endOffset != NO_END;
     }
 
-    /** A new subscription: what was acknowledged in the one before says nothing any more. */
+    /** Starts a new subscription, which voids the acknowledgements of the previous one. */
     FollowerProgress subscribed(long newGeneration) {
         return new FollowerProgress(
                 replica,
@@ -54,7 +55,7 @@ public record FollowerProgress(
                 false);
     }
 
-    /** Its subscription is over. What it acknowledged it still has. */
+    /** Ends the subscription. The follower still has the records that it acknowledged. */
     FollowerProgress unsubscribed() {
         return new FollowerProgress(
                 replica,
@@ -79,7 +80,7 @@ public record FollowerProgress(
                 : at(end, caughtUpNanos, markOffset, markNanos);
     }
 
-    /** It has all, and the leader is about to have more. */
+    /** Records that the follower was caught up until now, when the leader's log grows. */
     FollowerProgress leftBehindAt(long logEnd, long nowNanos) {
         return at(endOffset, nowNanos, logEnd, nowNanos);
     }
@@ -128,7 +129,7 @@ public record FollowerProgress(
                 failed);
     }
 
-    /** Whether it has been without something that the leader has for longer than allowed. */
+    /** Whether it has been behind the leader's log end for longer than allowed. */
     boolean isLagging(long logEnd, long nowNanos, LagBounds bounds) {
         long allowed = subscribed ? bounds.lagMaxNanos() : bounds.absenceMaxNanos();
         return endOffset < logEnd && nowNanos - caughtUpNanos > allowed;

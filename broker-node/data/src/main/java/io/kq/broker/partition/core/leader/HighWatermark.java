@@ -2,7 +2,7 @@ package io.kq.broker.partition.core.leader;
 
 import java.util.List;
 
-/** The rule by which a high watermark moves (rules 12 to 14). */
+/** Computes a leader's high watermark (rules 12 to 14). */
 @FunctionalInterface
 public interface HighWatermark {
 
@@ -12,10 +12,10 @@ public interface HighWatermark {
     long of(LeaderState state);
 
     /**
-     * The least end offset over the maximal ISR: the members that the quorum committed and those
-     * that the leader asked for (R9; AsyncIsr.tla shows what is lost when the latter do not count).
-     * A member that has not acknowledged in this epoch holds it where it is. It does not move while
-     * the committed ISR is smaller than the minimum (R10, KIP-966).
+     * The least end offset in the maximal ISR: the committed members and the proposed ones. The
+     * controller may already have accepted a proposal and could elect its members (R9; AsyncIsr.tla
+     * shows the data loss otherwise). A member that has not acknowledged in this epoch keeps it
+     * from advancing, as does a committed ISR below the minimum (R10, KIP-966).
      */
     HighWatermark MAXIMAL_ISR =
             state -> {

@@ -1,6 +1,6 @@
 package io.kq.broker.partition.core.leader;
 
-/** The rule by which a replica may join the ISR (rule 18). */
+/** Decides whether a follower has caught up enough to join the ISR (rule 18). */
 @FunctionalInterface
 public interface IsrJoin {
 
@@ -8,9 +8,9 @@ public interface IsrJoin {
     boolean mayJoin(FollowerProgress progress, ReplicaView view, LeaderState state);
 
     /**
-     * It acknowledged in this epoch, by the registered incarnation (R12), and its end is at or
-     * above both the high watermark and the start of the epoch (R13). It has deleted what the
-     * leader has (R18).
+     * The registered incarnation (R12) has acknowledged, in this epoch, up to the high watermark
+     * and the start of the epoch. The second matters because a new leader's high watermark may be
+     * below committed records (R13). It has also applied the leader's deletions (R18).
      */
     IsrJoin CAUGHT_UP_IN_EPOCH =
             (progress, view, state) ->

@@ -3,7 +3,12 @@ package io.kq.broker.partition.core.leader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who should be in the ISR by the leader's judgement (rules 17, 18 and 31). */
+/**
+ * Computes the ISR that the leader should propose. A follower leaves if it lags or its disk has
+ * failed, since it would stall the high watermark (rule 17), and joins once it has caught up (rule
+ * 18). A leader whose own disk has failed removes itself, so that another member is elected (rule
+ * 31).
+ */
 final class IsrPolicy {
 
     private final IsrJoin join;
@@ -14,7 +19,7 @@ final class IsrPolicy {
         this.bounds = bounds;
     }
 
-    /** The members as they should be; the very list of the committed ones if those. */
+    /** The desired members. Returns the committed list itself if no member joins or leaves. */
     List<Integer> wanted(LeaderState state, long nowNanos) {
         List<Integer> committed = state.isr().committed();
         if (state.storageFailed()) {
@@ -53,8 +58,8 @@ final class IsrPolicy {
     }
 
     /**
-     * A member that is fenced or shutting down is about to be taken out by the controller, which
-     * would refuse a proposal that names it.
+     * Drops the followers that a proposal may not name, such as those that are fenced or shutting
+     * down. The controller removes them itself, and could reject the proposal.
      */
     private static List<Integer> withoutUnproposable(List<Integer> wanted, LeaderState state) {
         List<Integer> rest = new ArrayList<>(wanted);

@@ -3,11 +3,11 @@ package io.kq.broker.partition.core.leader;
 import java.util.List;
 
 /**
- * The whole ISR as the leader wants it, for the controller to take or to refuse (rule 19).
+ * A leader's request to replace the ISR, like Kafka's AlterPartition (rule 19).
  *
- * @param number of the proposal within the leader epoch: its answer names it
- * @param partitionEpoch what it is based on; taken only if that is still the present one
- * @param members without the leader itself: it cannot write any more
+ * @param number identifies the proposal within the leader epoch, to match its response
+ * @param partitionEpoch the controller accepts the proposal only if this is still current
+ * @param members the whole new ISR. It omits the leader only if the leader can no longer write
  */
 public record IsrProposal(long number, int leaderEpoch, int partitionEpoch, List<Member> members) {
 
@@ -16,19 +16,19 @@ public record IsrProposal(long number, int leaderEpoch, int partitionEpoch, List
     }
 
     /**
-     * A member, by the incarnation that the leader heard of.
+     * A proposed member, as the incarnation that the leader knows.
      *
-     * @param brokerEpoch taken only if that is the registered one
+     * @param brokerEpoch the controller accepts the proposal only if this is the registered one
      */
     public record Member(int replica, long brokerEpoch) {}
 
-    /** What became of a proposal. */
+    /** The outcome of a proposal. */
     public enum Outcome {
-        /** The image that shows it follows, or is there already. */
+        /** Accepted. The image with the new ISR has arrived or will arrive. */
         TAKEN,
-        /** Nothing happened and nothing will. */
+        /** Definitely rejected. */
         REFUSED,
-        /** It may have been taken, or may be yet. */
+        /** It may have been accepted, or may still be. */
         UNKNOWN
     }
 

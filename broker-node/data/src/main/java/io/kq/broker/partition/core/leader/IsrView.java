@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param committed the metadata quorum's ISR, the leader among them
  * @param eligible replicas that may lead though they are not in the ISR (KIP-966)
  * @param replicas all replicas with their brokers, the leader among them
- * @param minimum {@code min.insync.replicas}: with fewer committed members nothing is taken and
- *     nothing becomes visible
+ * @param minimum {@code min.insync.replicas}: with fewer committed members the high watermark does
+ *     not advance, and writes that require the minimum are rejected
  */
 public record IsrView(
         int partitionEpoch,
@@ -43,7 +43,7 @@ public record IsrView(
         return committed.size() >= minimum;
     }
 
-    /** The replica with this id; null if it is none of this partition. */
+    /** The replica with this id, or null if the partition has none. */
     public @Nullable ReplicaView replica(int id) {
         for (int i = 0; i < replicas.size(); i++) {
             if (replicas.get(i).replica() == id) {

@@ -3,14 +3,14 @@ package io.kq.broker.partition.core.leader;
 import java.time.Duration;
 
 /**
- * How long a member of the ISR may be without what its leader has (rule 17).
+ * How long an ISR member may be behind the leader's log end before it is removed (rule 17).
  *
- * @param lagMaxNanos while it is subscribed
- * @param absenceMaxNanos while it is not: the leader does not hear it, whatever others do
+ * @param lagMaxNanos the limit while it is subscribed
+ * @param absenceMaxNanos the limit while it is not subscribed, even if other nodes can reach it
  */
 public record LagBounds(long lagMaxNanos, long absenceMaxNanos) {
 
-    /** A member that is away is given no more time than one that is slow. */
+    /** Caps the limit for a disconnected member at that for a slow one. */
     public static LagBounds of(Duration lagMax, Duration absenceMax) {
         return new LagBounds(lagMax.toNanos(), Math.min(lagMax.toNanos(), absenceMax.toNanos()));
     }

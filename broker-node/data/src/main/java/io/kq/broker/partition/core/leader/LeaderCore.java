@@ -32,8 +32,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a leader's events mean for acknowledgements, visibility, followers and the ISR.
- * Pure: the same state, input and time give the same step, on any thread.
+ * The state machine of a partition leader. It advances the high watermark, decides which appends
+ * are acknowledged, validates follower subscriptions, and proposes ISR changes.
+ *
+ * <p>It is pure and thread-safe: the same state, input and time give the same result. The caller
+ * keeps the state and executes the effects.
+ *
+ * <p>Each step checks that {@code log start <= high watermark <= own end <= log end}, and that the
+ * high watermark, the log end and the partition epoch never decrease.
  */
 public final class LeaderCore {
 
@@ -44,18 +50,18 @@ public final class LeaderCore {
     private final long proposalPauseNanos;
 
     /**
-     * A core with kq's rules.
+     * Creates a core with the production rules.
      *
-     * @param bounds a member that is behind for longer should leave the ISR
+     * @param bounds how long a follower may lag before it should leave the ISR
      */
     public LeaderCore(LagBounds bounds) {
         this(LeaderRules.STANDARD, bounds, PROPOSAL_PAUSE.toNanos());
     }
 
     /**
-     * A core with rules of its own.
+     * Creates a core with the given rules, for tests.
      *
-     * @param proposalPauseNanos between a proposal that was not taken and the next
+     * @param proposalPauseNanos the backoff after a proposal that failed or has an unknown outcome
      */
     public LeaderCore(LeaderRules rules, LagBounds bounds, long proposalPauseNanos) {
         this.rules = rules;
@@ -63,17 +69,20 @@ public final class LeaderCore {
         this.proposalPauseNanos = proposalPauseNanos;
     }
 
-    /** The state after a step, and what is to be done about it. */
+    /** The state after a step, and the effects that the caller must execute. */
     public record Step(LeaderState next, List<LeaderEffect> effects) {}
 
-    /** Whether readers may be told the high watermark (R5). */
+    /**
+     * Whether consumers may see the high watermark. Until it reaches the start of the epoch, it may
+     * be lower than one that the previous leader reported (R5, KIP-207).
+     */
     public boolean isReadable(LeaderState state) {
         return rules.readers() == Readers.ALWAYS
                 || state.highWatermark() >= state.term().epochStartOffset();
     }
 
     /**
-     * One step. A resigned leader takes no step any more.
+     * Applies one input. A resigned leader rejects subscriptions and ignores all other inputs.
      *
      * @param nowNanos monotonic
      */
@@ -101,44 +110,46 @@ public final class LeaderCore {
     private Step decide(LeaderState state, LeaderInput input, long nowNanos) {
         if (state.resigned()) {
             return input instanceof Subscribed subscribed
-                    ? refused(state, subscribed, Refusal.OLDER_EPOCH)
+                    ? reject(state, subscribed, Refusal.OLDER_EPOCH)
                     : new Step(state, List.of());
         }
         if (input instanceof Appended appended) {
-            return advanced(state, appended(state, appended.logEndOffset(), nowNanos));
+            return advanceHighWatermark(
+                    state, onAppended(state, appended.logEndOffset(), nowNanos));
         }
         if (input instanceof BecameDurable durable) {
-            return advanced(state, state.withDurableEnd(durable.endOffset()));
+            return advanceHighWatermark(state, state.withDurableEnd(durable.endOffset()));
         }
         if (input instanceof StartAdvanced advanced) {
             return new Step(state.withLogStart(advanced.logStartOffset()), List.of());
         }
         if (input instanceof FlushChanged flush) {
-            return advanced(state, state.withFsync(flush.fsync()));
+            return advanceHighWatermark(state, state.withFsync(flush.fsync()));
         }
         if (input instanceof Acknowledged acknowledged) {
-            return acknowledged(state, acknowledged, nowNanos);
+            return onAcknowledged(state, acknowledged, nowNanos);
         }
         if (input instanceof Subscribed subscribed) {
-            return subscribed(state, subscribed);
+            return onSubscribed(state, subscribed);
         }
-        if (input instanceof Unsubscribed gone) {
-            return unsubscribed(state, gone, nowNanos);
+        if (input instanceof Unsubscribed unsubscribed) {
+            return onUnsubscribed(state, unsubscribed, nowNanos);
         }
         if (input instanceof ViewChanged changed) {
-            return viewChanged(state, changed.isr(), nowNanos);
+            return onViewChanged(state, changed.isr(), nowNanos);
         }
         if (input instanceof ProposalAnswered answered) {
-            return proposing(state, answered(state, answered, nowNanos), nowNanos);
+            return advanceAndPropose(
+                    state, onProposalAnswered(state, answered, nowNanos), nowNanos);
         }
         if (input instanceof ControllerReach reach) {
-            return proposing(state, state.withControllerLost(reach.lost()), nowNanos);
+            return advanceAndPropose(state, state.withControllerLost(reach.lost()), nowNanos);
         }
         if (input instanceof StorageHealth health) {
-            return proposing(state, state.withStorageFailed(health.failed()), nowNanos);
+            return advanceAndPropose(state, state.withStorageFailed(health.failed()), nowNanos);
         }
         if (input instanceof Ticked) {
-            return proposing(state, state, nowNanos);
+            return advanceAndPropose(state, state, nowNanos);
         }
         if (input instanceof Resigned) {
             return new Step(
@@ -148,8 +159,8 @@ public final class LeaderCore {
         throw new IllegalStateException("no rule for " + input);
     }
 
-    /** A follower that had all begins to lag now, not when it was last heard of. */
-    private static LeaderState appended(LeaderState state, long logEnd, long nowNanos) {
+    /** A follower that was caught up starts to lag now, not at its last acknowledgement. */
+    private static LeaderState onAppended(LeaderState state, long logEnd, long nowNanos) {
         List<FollowerProgress> followers = state.followers();
         List<FollowerProgress> changed = followers;
         for (int i = 0; i < followers.size(); i++) {
@@ -164,7 +175,7 @@ public final class LeaderCore {
         return state.withLogEnd(logEnd, changed);
     }
 
-    private Step acknowledged(LeaderState state, Acknowledged input, long nowNanos) {
+    private Step onAcknowledged(LeaderState state, Acknowledged input, long nowNanos) {
         FollowerProgress progress = state.follower(input.replica());
         if (progress == null || !rules.acks().counts(input, progress, state)) {
             return new Step(state, List.of());
@@ -172,14 +183,14 @@ public final class LeaderCore {
         FollowerProgress next =
                 progress.acknowledged(input.endOffset(), state.logEndOffset(), nowNanos)
                         .startingAt(input.logStartOffset());
-        return proposing(
+        return advanceAndPropose(
                 state, state.withFollower(input.failed() ? next.withFailure() : next), nowNanos);
     }
 
-    private Step subscribed(LeaderState state, Subscribed input) {
-        Refusal refusal = refusal(state, input);
+    private Step onSubscribed(LeaderState state, Subscribed input) {
+        Refusal refusal = validateSubscription(state, input);
         if (refusal != null) {
-            return refused(state, input, refusal);
+            return reject(state, input, refusal);
         }
         FollowerProgress progress = Objects.requireNonNull(state.follower(input.replica()));
         LeaderState next =
@@ -191,28 +202,30 @@ public final class LeaderCore {
                                 input.replica(),
                                 input.generation(),
                                 Math.max(input.endOffset(), input.logStartOffset()))
-                        : diverged(input);
+                        : divergence(input);
         return new Step(next, List.of(effect));
     }
 
-    /** The late end of an older subscription says nothing of the one there is (rule 37). */
-    private Step unsubscribed(LeaderState state, Unsubscribed input, long nowNanos) {
+    /**
+     * Ignores the late end of an older subscription, which must not end the current one (rule 37).
+     */
+    private Step onUnsubscribed(LeaderState state, Unsubscribed input, long nowNanos) {
         FollowerProgress progress = state.follower(input.replica());
         if (progress == null
                 || progress.brokerEpoch() != input.brokerEpoch()
                 || progress.generation() != input.generation()) {
             return new Step(state, List.of());
         }
-        return proposing(state, state.withFollower(progress.unsubscribed()), nowNanos);
+        return advanceAndPropose(state, state.withFollower(progress.unsubscribed()), nowNanos);
     }
 
-    /** An empty log has no epoch, and nothing to lose: it begins anew where the leader's does. */
-    private static LeaderEffect diverged(Subscribed input) {
+    /** An empty log has no epoch and nothing to lose, so it restarts at the leader's log start. */
+    private static LeaderEffect divergence(Subscribed input) {
         long end = input.lastEpoch() < 0 ? input.logStartOffset() : input.ownEpochEnd();
         return new TellDiverged(input.replica(), input.generation(), input.ownEpoch(), end);
     }
 
-    private static @Nullable Refusal refusal(LeaderState state, Subscribed input) {
+    private static @Nullable Refusal validateSubscription(LeaderState state, Subscribed input) {
         if (input.leaderEpoch() < state.term().leaderEpoch()) {
             return Refusal.OLDER_EPOCH;
         }
@@ -229,12 +242,12 @@ public final class LeaderCore {
         return input.generation() <= progress.generation() ? Refusal.OLDER_GENERATION : null;
     }
 
-    private static Step refused(LeaderState state, Subscribed input, Refusal reason) {
+    private static Step reject(LeaderState state, Subscribed input, Refusal reason) {
         return new Step(state, List.of(new Refuse(input.replica(), input.generation(), reason)));
     }
 
-    /** An older view than the one known is late news. */
-    private Step viewChanged(LeaderState state, IsrView isr, long nowNanos) {
+    /** Ignores an outdated view. Resets the progress of followers whose broker epoch changed. */
+    private Step onViewChanged(LeaderState state, IsrView isr, long nowNanos) {
         if (isr.partitionEpoch() < state.isr().partitionEpoch()) {
             return new Step(state, List.of());
         }
@@ -262,9 +275,9 @@ public final class LeaderCore {
                 endSubscription(known, Refusal.NO_REPLICA, effects);
             }
         }
-        boolean settled = isr.partitionEpoch() > state.isr().partitionEpoch();
-        PendingIsr pending = settled ? state.pending().settled() : state.pending();
-        Step step = proposing(state, state.withIsr(isr, followers, pending), nowNanos);
+        boolean epochIncreased = isr.partitionEpoch() > state.isr().partitionEpoch();
+        PendingIsr pending = epochIncreased ? state.pending().settled() : state.pending();
+        Step step = advanceAndPropose(state, state.withIsr(isr, followers, pending), nowNanos);
         effects.addAll(step.effects());
         return new Step(step.next(), effects);
     }
@@ -276,26 +289,28 @@ public final class LeaderCore {
         }
     }
 
-    private LeaderState answered(LeaderState state, ProposalAnswered input, long nowNanos) {
+    private LeaderState onProposalAnswered(
+            LeaderState state, ProposalAnswered input, long nowNanos) {
         PendingIsr pending = state.pending();
         IsrProposal inFlight = pending.inFlight();
         if (inFlight == null || inFlight.number() != input.number()) {
             return state;
         }
-        long again = nowNanos + proposalPauseNanos;
+        long retryAtNanos = nowNanos + proposalPauseNanos;
         if (input.outcome() == Outcome.TAKEN) {
             return state;
         }
-        boolean forgotten =
+        boolean rejected =
                 input.outcome() == Outcome.REFUSED
                         || rules.unknownOutcome() == UnknownOutcome.FORGOTTEN;
-        return state.withPending(forgotten ? pending.refused(again) : pending.inDoubt(again));
+        return state.withPending(
+                rejected ? pending.refused(retryAtNanos) : pending.inDoubt(retryAtNanos));
     }
 
-    /** Moves the high watermark, then looks whether another ISR should be asked for. */
-    private Step proposing(LeaderState before, LeaderState changed, long nowNanos) {
-        Step moved = advanced(before, changed);
-        IsrProposal proposal = proposal(moved.next(), nowNanos);
+    /** Advances the high watermark, and then proposes an ISR change if one is due. */
+    private Step advanceAndPropose(LeaderState before, LeaderState changed, long nowNanos) {
+        Step moved = advanceHighWatermark(before, changed);
+        IsrProposal proposal = nextProposal(moved.next(), nowNanos);
         if (proposal == null) {
             return moved;
         }
@@ -306,11 +321,11 @@ public final class LeaderCore {
     }
 
     /**
-     * What to ask for, or null. While an earlier outcome is not known the same members are asked
-     * for again if no others are wanted: once that is taken, the partition epoch says that nothing
-     * of before can be taken any more.
+     * The next ISR proposal, or null. While an earlier proposal's outcome is unknown, even the
+     * unchanged ISR is proposed: its acceptance increases the partition epoch, after which the
+     * controller can no longer accept the earlier one (rule 20).
      */
-    private @Nullable IsrProposal proposal(LeaderState state, long nowNanos) {
+    private @Nullable IsrProposal nextProposal(LeaderState state, long nowNanos) {
         PendingIsr pending = state.pending();
         if (state.controllerLost() || !pending.mayPropose(nowNanos)) {
             return null;
@@ -333,19 +348,20 @@ public final class LeaderCore {
                 members);
     }
 
-    private Step advanced(LeaderState before, LeaderState changed) {
+    /** Advances the high watermark if possible, and acknowledges the appends that are satisfied. */
+    private Step advanceHighWatermark(LeaderState before, LeaderState changed) {
         long highWatermark = Math.max(changed.highWatermark(), rules.highWatermark().of(changed));
         boolean moved = highWatermark > changed.highWatermark();
         LeaderState next = moved ? changed.withHighWatermark(highWatermark) : changed;
-        boolean own = next.ownEndOffset() > before.ownEndOffset();
-        if (own && moved) {
+        boolean ownEndAdvanced = next.ownEndOffset() > before.ownEndOffset();
+        if (ownEndAdvanced && moved) {
             return new Step(
                     next,
                     List.of(
                             new AnswerLeaderAcks(next.ownEndOffset()),
                             new AnswerCommitted(highWatermark)));
         }
-        if (own) {
+        if (ownEndAdvanced) {
             return new Step(next, List.of(new AnswerLeaderAcks(next.ownEndOffset())));
         }
         return new Step(next, moved ? List.of(new AnswerCommitted(highWatermark)) : List.of());

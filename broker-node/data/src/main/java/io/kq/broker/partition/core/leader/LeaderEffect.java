@@ -1,20 +1,23 @@
 package io.kq.broker.partition.core.leader;
 
-/** What the shell has to do after a step, once the partition's lock is released. */
+/**
+ * An action that the caller of {@link LeaderCore#step} must take. Any callbacks run after the
+ * partition lock is released.
+ */
 public sealed interface LeaderEffect {
 
-    /** Answers {@code acks=1} writes that end at or below {@code endOffset}. */
+    /** Acknowledges the {@code acks=1} writes that end at or below {@code endOffset}. */
     record AnswerLeaderAcks(long endOffset) implements LeaderEffect {}
 
     /**
-     * Answers {@code acks=all} writes that end at or below {@code highWatermark} and wakes readers
-     * and followers: more can be read.
+     * Acknowledges the {@code acks=all} writes that end at or below {@code highWatermark}, and
+     * wakes consumers and followers.
      */
     record AnswerCommitted(long highWatermark) implements LeaderEffect {}
 
     /**
-     * Answers all that wait: it may have happened or not (R16: an epoch answers only its own
-     * appends).
+     * Fails all pending appends with an unknown outcome, because an epoch acknowledges only its own
+     * appends (R16).
      */
     record AbandonWaiting() implements LeaderEffect {}
 
@@ -22,17 +25,17 @@ public sealed interface LeaderEffect {
     record Push(int replica, long generation, long fromOffset) implements LeaderEffect {}
 
     /**
-     * Tells a follower where its log and the leader's part, and ends the subscription.
+     * Tells a follower where its log diverges from the leader's, and ends the subscription.
      *
-     * @param epoch the largest in the leader's log that is not above the follower's last one
-     * @param endOffset where it ends
+     * @param epoch the largest epoch in the leader's log that is not above the follower's last one
+     * @param endOffset the end of that epoch in the leader's log
      */
     record TellDiverged(int replica, long generation, int epoch, long endOffset)
             implements LeaderEffect {}
 
-    /** Ends a subscription. */
+    /** Rejects or ends a subscription. */
     record Refuse(int replica, long generation, Refusal reason) implements LeaderEffect {}
 
-    /** Asks the controller for another ISR; the answer is an input. */
+    /** Sends an ISR proposal. Its outcome returns as {@link LeaderInput.ProposalAnswered}. */
     record Propose(IsrProposal proposal) implements LeaderEffect {}
 }

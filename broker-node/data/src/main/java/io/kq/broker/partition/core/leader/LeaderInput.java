@@ -2,7 +2,7 @@ package io.kq.broker.partition.core.leader;
 
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 
-/** What can happen to a leader. */
+/** An event that {@link LeaderCore} handles. */
 public sealed interface LeaderInput {
 
     /** The leader wrote to its log, up to {@code logEndOffset}. */
@@ -14,21 +14,21 @@ public sealed interface LeaderInput {
     /** The leader has durably deleted its records before {@code logStartOffset}. */
     record StartAdvanced(long logStartOffset) implements LeaderInput {}
 
-    /** Whether a record counts only when it is on the disk, from now on. */
+    /** The topic's {@code flush} setting changed. With fsync, only synced records count. */
     record FlushChanged(boolean fsync) implements LeaderInput {}
 
     /**
-     * A follower wants the log from its own end on.
+     * A follower asks to replicate from its log end.
      *
-     * @param brokerEpoch of the follower's incarnation
-     * @param generation grows with each subscription of an incarnation
-     * @param leaderEpoch of the leader that it subscribes to
-     * @param endOffset where its log ends
-     * @param lastEpoch of its last batch, -1: its log is empty
-     * @param ownEpoch in the leader's log, the largest epoch that is not above {@code lastEpoch};
-     *     -1: none
-     * @param ownEpochEnd where that ends in the leader's log
-     * @param logStartOffset of the leader's log
+     * @param brokerEpoch the follower's broker epoch
+     * @param generation increases with each subscription of one incarnation of the follower
+     * @param leaderEpoch the follower's current leader epoch
+     * @param endOffset the follower's log end offset
+     * @param lastEpoch the epoch of the follower's last batch, or -1 if its log is empty
+     * @param ownEpoch the largest epoch in the leader's log that is not above {@code lastEpoch}, or
+     *     -1
+     * @param ownEpochEnd the end of {@code ownEpoch} in the leader's log
+     * @param logStartOffset the leader's log start offset
      */
     record Subscribed(
             int replica,
@@ -43,20 +43,20 @@ public sealed interface LeaderInput {
             implements LeaderInput {}
 
     /**
-     * A follower's subscription is over: it wants no more, or its stream has ended.
+     * A follower cancelled its subscription, or its stream ended.
      *
-     * @param brokerEpoch of the follower's incarnation
+     * @param brokerEpoch the follower's broker epoch
      */
     record Unsubscribed(int replica, long brokerEpoch, long generation) implements LeaderInput {}
 
     /**
-     * A follower says how far its copy goes.
+     * A follower reports the offset up to which it has replicated.
      *
-     * @param brokerEpoch of the follower's incarnation
-     * @param generation of its subscription
-     * @param leaderEpoch the epoch in which it says so
-     * @param logStartOffset it has durably deleted everything before this
-     * @param failed its disk takes no more writes
+     * @param brokerEpoch the follower's broker epoch
+     * @param generation the generation of its subscription
+     * @param leaderEpoch the follower's current leader epoch
+     * @param logStartOffset the follower has durably deleted all records before this offset
+     * @param failed the follower's disk accepts no more writes
      */
     record Acknowledged(
             int replica,
@@ -69,7 +69,8 @@ public sealed interface LeaderInput {
             implements LeaderInput {
 
         /**
-         * From a 0.1.0 follower. It holds nothing back, or deletions would fail during an upgrade.
+         * The log start of a 0.1.0 follower, which reports none. It never delays a deletion, or
+         * deletions would fail during an upgrade.
          */
         public static final long START_NOT_REPORTED = Long.MAX_VALUE;
     }
@@ -77,16 +78,16 @@ public sealed interface LeaderInput {
     /** The metadata image changed the partition, or a broker that has a replica of it. */
     record ViewChanged(IsrView isr) implements LeaderInput {}
 
-    /** What became of a proposal. */
+    /** The outcome of an ISR proposal. */
     record ProposalAnswered(long number, Outcome outcome) implements LeaderInput {}
 
-    /** Whether a controller has answered within a session's length. */
+    /** {@code lost} is true if no controller has responded for a session timeout. */
     record ControllerReach(boolean lost) implements LeaderInput {}
 
-    /** Whether the leader's directory takes writes. */
+    /** {@code failed} is true if the leader's data directory accepts no writes. */
     record StorageHealth(boolean failed) implements LeaderInput {}
 
-    /** Time has passed: who lags may have to leave. */
+    /** A periodic tick, at which lagging followers are proposed for removal from the ISR. */
     record Ticked() implements LeaderInput {}
 
     /** Another leader was elected, the topic is gone, or the node stops. */

@@ -1,12 +1,13 @@
 package io.kq.broker.partition.core.leader;
 
 /**
- * The rules of a leader that history has got wrong before, each on its own, so that a test can put
- * the wrong one in its place and see the checker find it.
+ * The leader's rules that replication protocols have got wrong in the past. Each is replaceable, so
+ * that a test can plant the wrong variant and verify that the checker finds it. Production uses
+ * {@link #STANDARD}.
  *
- * @param readers whether readers may be told the high watermark
- * @param unknownOutcome whether a proposal counts on when its outcome is not known
- * @param epochEnd what becomes of those that wait when the epoch ends
+ * @param readers when consumers may see the high watermark
+ * @param unknownOutcome whether a proposal with an unknown outcome still counts
+ * @param epochEnd what happens to pending appends when the epoch ends
  */
 public record LeaderRules(
         HighWatermark highWatermark,
@@ -17,7 +18,7 @@ public record LeaderRules(
         UnknownOutcome unknownOutcome,
         EpochEnd epochEnd) {
 
-    /** kq's. */
+    /** The correct rules. */
     public static final LeaderRules STANDARD =
             new LeaderRules(
                     HighWatermark.MAXIMAL_ISR,
@@ -28,27 +29,27 @@ public record LeaderRules(
                     UnknownOutcome.COUNTS,
                     EpochEnd.ABANDONS);
 
-    /** When readers may be told the high watermark. */
+    /** When consumers may see the high watermark. */
     public enum Readers {
         /** Once it has reached the start of the epoch (rule 15, R5, KIP-207). */
         FROM_EPOCH_START,
-        /** Always: the one that the leader before told may have been higher. */
+        /** A planted bug: the previous leader may have reported a higher one. */
         ALWAYS
     }
 
-    /** What a proposal is whose outcome is not known. */
+    /** How a proposal with an unknown outcome is treated. */
     public enum UnknownOutcome {
-        /** Perhaps taken: its members count (rule 20). */
+        /** It may have been accepted, so its members count for the high watermark (rule 20). */
         COUNTS,
-        /** Refused, by mistake. */
+        /** A planted bug: it is treated as rejected. */
         FORGOTTEN
     }
 
-    /** What becomes of appends that wait when the epoch ends. */
+    /** What happens to pending appends when the epoch ends. */
     public enum EpochEnd {
-        /** They are told that the outcome is unknown (rule 2, R16). */
+        /** They fail with an unknown outcome (rule 2, R16). */
         ABANDONS,
-        /** They go on waiting, by mistake: what they wait for may be cut and written anew. */
+        /** A planted bug: they keep waiting, though their offsets may be truncated and reused. */
         KEEPS
     }
 }

@@ -8,21 +8,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader knows in one leader epoch. Immutable; the next epoch starts with a new one.
+ * The immutable state of a leader in one leader epoch. Each epoch starts with a new one.
  *
  * @param logStartOffset the log start as of the last deletion or subscription; every follower that
  *     joins the ISR must have reached it (rule 11)
- * @param logEndOffset offset that the next record gets
- * @param ownEndOffset end of what counts as this node's copy: the log end, or with {@code
- *     flush=fsync} the durable end. Invariant: {@code ownEndOffset <= logEndOffset}
- * @param highWatermark first offset not known to be on every member of the maximal ISR. Invariant:
- *     never falls, {@code highWatermark <= ownEndOffset}
- * @param isr what the metadata image shows
- * @param followers one for each replica but the leader, by id
- * @param pending what the leader proposed and may have been taken
- * @param storageFailed the leader's directory takes no more writes (rule 31)
- * @param controllerLost no controller has answered for a session's length (rule 28)
- * @param resigned the epoch is over: nothing has an effect any more
+ * @param logEndOffset the offset of the next record
+ * @param ownEndOffset the end of the leader's own copy: the log end, or with {@code flush=fsync}
+ *     the durable end. Invariant: {@code ownEndOffset <= logEndOffset}
+ * @param highWatermark the first offset that is not known to be on every member of the maximal ISR.
+ *     Invariant: it never decreases, and {@code highWatermark <= ownEndOffset}
+ * @param isr the ISR and the replicas in the metadata image
+ * @param followers the progress of each replica other than the leader
+ * @param pending the ISR proposals that the controller may have accepted
+ * @param storageFailed the leader's directory accepts no more writes (rule 31)
+ * @param controllerLost no controller has responded for a session timeout (rule 28)
+ * @param resigned the epoch has ended, and the state no longer changes
  */
 public record LeaderState(
         LeaderTerm term,
@@ -42,14 +42,16 @@ public record LeaderState(
     }
 
     /**
-     * A leader at the start of its epoch: its log ends there.
+     * The state of a new leader, whose log ends at the start of its epoch.
      *
-     * <p>A member of the ISR has on its disk what it heard to be committed. Who was elected
-     * uncleanly may not have it there yet, and what it shows must outlive a power cut like anything
-     * else that is committed.
+     * <p>With {@code flush=fsync}, the high watermark is capped at the durable end. An ISR member
+     * has synced all that it knows to be committed, but the winner of an unclean election may not
+     * have, and the records that it exposes must survive a power failure.
      *
-     * @param durableEndOffset what of its log is on the disk, or deleted: at least the log's start
-     * @param knownHighWatermark what it last heard as a follower, or the log's start (rule 15)
+     * @param durableEndOffset the offset below which the log is synced or deleted; at least the log
+     *     start
+     * @param knownHighWatermark the last one that it learned as a follower, or the log start (rule
+     *     15)
      */
     public static LeaderState elected(
             LeaderTerm term,
@@ -58,22 +60,22 @@ public record LeaderState(
             IsrView isr,
             long nowNanos) {
         long end = term.epochStartOffset();
-        long own = term.fsync() ? Math.min(durableEndOffset, end) : end;
+        long ownEnd = term.fsync() ? Math.min(durableEndOffset, end) : end;
         return new LeaderState(
                 term,
                 0,
                 end,
-                own,
-                Math.min(knownHighWatermark, own),
+                ownEnd,
+                Math.min(knownHighWatermark, ownEnd),
                 isr,
-                unheard(term, isr, end, nowNanos),
+                initialProgress(term, isr, end, nowNanos),
                 PendingIsr.NONE,
                 false,
                 false,
                 false);
     }
 
-    private static List<FollowerProgress> unheard(
+    private static List<FollowerProgress> initialProgress(
             LeaderTerm term, IsrView isr, long logEnd, long nowNanos) {
         List<FollowerProgress> all = new ArrayList<>();
         for (ReplicaView view : isr.replicas()) {
@@ -86,7 +88,7 @@ public record LeaderState(
         return all;
     }
 
-    /** The follower with this id; null if it is none of this partition. */
+    /** The follower with this id, or null if the partition has none. */
     public @Nullable FollowerProgress follower(int replica) {
         for (int i = 0; i < followers.size(); i++) {
             if (followers.get(i).replica() == replica) {
@@ -96,7 +98,7 @@ public record LeaderState(
         return null;
     }
 
-    /** How far a replica counts, {@link FollowerProgress#NO_END} if it was not heard of. */
+    /** A replica's acknowledged end, or {@link FollowerProgress#NO_END} if it has none. */
     public long endOf(int replica) {
         if (replica == term.nodeId()) {
             return ownEndOffset;
@@ -105,14 +107,14 @@ public record LeaderState(
         return progress == null ? FollowerProgress.NO_END : progress.endOffset();
     }
 
-    /** Whether the replica may be in the ISR by a proposal that may have been taken (rule 12). */
+    /** Whether the replica is in a proposal that the controller may have accepted (rule 12). */
     public boolean isProposed(int replica) {
         return pending.counts(replica);
     }
 
     /**
-     * Whether this incarnation may lead some day without asking this leader: it must keep all that
-     * is committed, and has it.
+     * Whether the controller could elect this incarnation without this leader's involvement. Such a
+     * replica has all committed records, and must keep them.
      */
     boolean mayLead(int replica, long brokerEpoch) {
         return isr.committed().contains(replica)
@@ -138,7 +140,7 @@ public record LeaderState(
     }
 
     /**
-     * By follower, how many records of a log that begins at {@code start} it has not acknowledged.
+     * Each follower's lag in records. One that has acknowledged nothing lags from {@code start}.
      */
     public Map<Integer, Long> lags(long start) {
         Map<Integer, Long> lags = new TreeMap<>();
@@ -169,17 +171,17 @@ public record LeaderState(
     }
 
     LeaderState withLogEnd(long end, List<FollowerProgress> progress) {
-        long own = term.fsync() ? ownEndOffset : end;
-        return with(end, own, highWatermark, isr, progress, pending);
+        long ownEnd = term.fsync() ? ownEndOffset : end;
+        return with(end, ownEnd, highWatermark, isr, progress, pending);
     }
 
     LeaderState withDurableEnd(long end) {
-        long own =
+        long ownEnd =
                 term.fsync() ? Math.max(ownEndOffset, Math.min(end, logEndOffset)) : ownEndOffset;
-        return with(logEndOffset, own, highWatermark, isr, followers, pending);
+        return with(logEndOffset, ownEnd, highWatermark, isr, followers, pending);
     }
 
-    /** What counted goes on counting: it was acknowledged as the settings were then. */
+    /** Records that already count still do: they were acknowledged under the previous setting. */
     LeaderState withFsync(boolean fsync) {
         return new LeaderState(
                 new LeaderTerm(term.nodeId(), term.leaderEpoch(), term.epochStartOffset(), fsync),
@@ -199,8 +201,8 @@ public record LeaderState(
         return with(logEndOffset, ownEndOffset, offset, isr, followers, pending);
     }
 
-    LeaderState withIsr(IsrView view, List<FollowerProgress> progress, PendingIsr left) {
-        return with(logEndOffset, ownEndOffset, highWatermark, view, progress, left);
+    LeaderState withIsr(IsrView view, List<FollowerProgress> progress, PendingIsr proposals) {
+        return with(logEndOffset, ownEndOffset, highWatermark, view, progress, proposals);
     }
 
     LeaderState withFollower(FollowerProgress changed) {
@@ -246,7 +248,7 @@ public record LeaderState(
                 resigned);
     }
 
-    private LeaderState with(boolean failed, boolean lost, boolean over) {
+    private LeaderState with(boolean failed, boolean lost, boolean hasResigned) {
         return new LeaderState(
                 term,
                 logStartOffset,
@@ -258,6 +260,6 @@ public record LeaderState(
                 pending,
                 failed,
                 lost,
-                over);
+                hasResigned);
     }
 }

@@ -2,7 +2,7 @@ package io.kq.broker.partition.core.leader;
 
 import io.kq.broker.partition.core.leader.LeaderInput.Subscribed;
 
-/** The rule by which a leader knows that a follower's log is the beginning of its own (rule 5). */
+/** Decides whether a follower's log is a prefix of the leader's (rule 5). */
 @FunctionalInterface
 public interface LogMatch {
 
@@ -10,10 +10,10 @@ public interface LogMatch {
     boolean contains(Subscribed subscribed, LeaderState state);
 
     /**
-     * The follower's last epoch must be one of the leader's, and must not end before the follower
-     * does (KIP-101, KIP-279). Of what lies before the log's start nothing is left to compare. An
-     * empty log that begins behind the leader's does not say of which log it is the rest: who may
-     * lead has it from this one, anybody else begins anew.
+     * The leader's log must have the follower's last epoch, and that epoch must reach the
+     * follower's end (KIP-101, KIP-279). Nothing before the log start can be compared. An empty log
+     * that starts after the leader's has no epoch to compare: it is trusted only from a replica
+     * that may lead, and any other replica restarts its log.
      */
     LogMatch BY_EPOCH =
             (subscribed, state) -> {

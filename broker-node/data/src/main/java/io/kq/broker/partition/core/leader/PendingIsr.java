@@ -6,14 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the leader proposed on the present partition epoch and may have been taken. All of it ends
- * with the next partition epoch that the image shows: proposals are compare-and-set on it.
+ * The leader's proposals in the current partition epoch that the controller may have accepted. A
+ * proposal is a compare-and-set on that epoch, so all are resolved when the image shows a higher
+ * one.
  *
- * @param inFlight not answered yet, or taken and not in the image yet; null: none
- * @param doubted members of earlier proposals whose outcome is not known: any of these may have
- *     been taken, so they count like those in flight (rule 20)
- * @param lastNumber number of the newest proposal
- * @param notBeforeNanos after a refusal: when to propose again
+ * @param inFlight the proposal that awaits its response, or was accepted and is not in the image
+ *     yet; null if there is none
+ * @param doubted the members of earlier proposals with an unknown outcome. Any of those may have
+ *     been accepted, so they count like the members in flight (rule 20)
+ * @param lastNumber the number of the latest proposal
+ * @param notBeforeNanos the end of the backoff after a failed proposal
  */
 record PendingIsr(
         @Nullable IsrProposal inFlight,
@@ -27,7 +29,7 @@ record PendingIsr(
         doubted = List.copyOf(doubted);
     }
 
-    /** Whether the replica may be in the ISR by what was proposed. */
+    /** Whether any of these proposals may have added the replica to the ISR. */
     boolean counts(int replica) {
         for (int i = 0; i < doubted.size(); i++) {
             if (doubted.get(i).replica() == replica) {
@@ -38,7 +40,8 @@ record PendingIsr(
     }
 
     /**
-     * The same for one incarnation. The controller refuses a proposal that names an earlier one.
+     * As {@link #counts}, for one incarnation. The controller rejects a proposal that names an
+     * earlier one.
      */
     boolean names(IsrProposal.Member member) {
         return (inFlight != null && inFlight.members().contains(member))
@@ -58,11 +61,11 @@ record PendingIsr(
         return new PendingIsr(proposal, doubted, proposal.number(), Long.MIN_VALUE);
     }
 
-    PendingIsr refused(long againNanos) {
-        return new PendingIsr(null, doubted, lastNumber, againNanos);
+    PendingIsr refused(long retryAtNanos) {
+        return new PendingIsr(null, doubted, lastNumber, retryAtNanos);
     }
 
-    PendingIsr inDoubt(long againNanos) {
+    PendingIsr inDoubt(long retryAtNanos) {
         List<IsrProposal.Member> all = new ArrayList<>(doubted);
         if (inFlight != null) {
             for (IsrProposal.Member member : inFlight.members()) {
@@ -72,10 +75,10 @@ record PendingIsr(
             }
         }
         all.sort(Comparator.comparingInt(IsrProposal.Member::replica));
-        return new PendingIsr(null, all, lastNumber, againNanos);
+        return new PendingIsr(null, all, lastNumber, retryAtNanos);
     }
 
-    /** The image shows a higher partition epoch. */
+    /** Clears the proposals, because the image shows a higher partition epoch. */
     PendingIsr settled() {
         return new PendingIsr(null, List.of(), lastNumber, Long.MIN_VALUE);
     }

@@ -2,20 +2,22 @@ package io.kq.broker.partition.core.leader;
 
 import java.util.OptionalLong;
 
-/** The rule by which a leader knows that its log is the one that a reader has read (rule 39). */
+/** Detects that records which a consumer has read are no longer in the log (rule 39). */
 public final class ReaderMatch {
 
     private ReaderMatch() {}
 
     /**
-     * Where another log begins than the one that was read up to {@code offset}; empty: all of it is
-     * here, or before the log's start, where nothing is left to compare.
+     * The offset at which this log diverges from the one that a consumer read up to {@code offset}.
+     * Empty if it does not, or if the offset is at or before the log start, where nothing can be
+     * compared.
      *
-     * <p>A reader names the epoch of its last record or a later one, which need not have a record
-     * here (KIP-320): other than with a follower (KIP-101, {@link LogMatch}) only its end counts.
+     * <p>A consumer sends the epoch of its last record or a later one, which need not have a record
+     * in this log (KIP-320). So only the epoch's end is compared, unlike for a follower (KIP-101,
+     * {@link LogMatch}).
      *
-     * @param ownEpochEnd where the first epoch begins here that is later than the reader's; the
-     *     log's end if there is none
+     * @param ownEpochEnd the start of the first epoch in this log after the consumer's, or the log
+     *     end if there is none
      */
     public static OptionalLong partsAt(long offset, long ownEpochEnd, long logStartOffset) {
         return offset <= logStartOffset || ownEpochEnd >= offset

@@ -3,8 +3,9 @@ package io.kq.broker.partition.core.leader;
 /**
  * A replica's broker as the metadata image shows it.
  *
- * @param brokerEpoch of the registered incarnation, -1 if the broker is not registered: the only
- *     one whose words count (R12)
- * @param mayJoin it is neither fenced nor shutting down
+ * @param brokerEpoch the registered broker epoch, or -1 if the broker is not registered. Messages
+ *     with any other are ignored (R12)
+ * @param mayJoin whether a proposal may name it: it is neither fenced nor shutting down, and if it
+ *     is demoted, it is in the ISR already or the partition needs it
  */
 public record ReplicaView(int replica, long brokerEpoch, boolean mayJoin) {}

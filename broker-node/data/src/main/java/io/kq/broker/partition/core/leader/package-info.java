@@ -1,10 +1,12 @@
 /**
- * What a partition's leader decides, as pure values: {@code step(state, input, now) -> (state,
- * effects)}: what is committed, who is answered, whose subscription is taken, who should be in the
- * ISR. Entry type: {@link io.kq.broker.partition.core.leader.LeaderCore}. Numbers in comments are
- * those of the rules in docs/internals/replication.md. No thread, lock, clock, chance or I/O: the
- * shell ({@code broker.partition}) steps it under the partition's lock, a simulator steps it by
- * hand. May call {@code java.util} only.
+ * The partition leader's state machine, as a pure function: {@code step(state, input, now) ->
+ * (state, effects)}. It decides the high watermark, acknowledgements, follower subscriptions and
+ * ISR proposals. Entry point: {@link io.kq.broker.partition.core.leader.LeaderCore}. Rule numbers
+ * refer to docs/internals/replication.md.
+ *
+ * <p>It uses no threads, locks, clocks, randomness or I/O, so {@code broker.partition} runs it
+ * under the partition lock and simulations run the same code. May call only the JDK and {@code
+ * Invariant}.
  */
 @NullMarked
 package io.kq.broker.partition.core.leader;

@@ -22,14 +22,14 @@ import io.kq.broker.partition.core.leader.LeaderInput.ViewChanged;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The same rules as {@link LeaderCoreTest}, where they say who is in sync. */
+/** Tests the leader's rules for ISR membership. {@link LeaderCoreTest} has the others. */
 class IsrProposalTest {
 
     private final SteppedLeader leader = new SteppedLeader();
 
     /** Rule 17. */
     @Test
-    void proposesThatAMemberLeavesThatLagsForTooLong() {
+    void proposesToRemoveAMemberThatLagsTooLong() {
         leader.state = elected(0, 0, isr(1, 1, 2, 3), false);
         leader.subscribe(2, 0);
         leader.subscribe(3, 0);
@@ -45,9 +45,9 @@ class IsrProposalTest {
         assertThat(leader.proposedMembers()).isEqualTo(members(1, 2));
     }
 
-    /** Rule 17: it is behind at each moment, and never for long. */
+    /** Rule 17: it is always behind, but never for long. */
     @Test
-    void aMemberThatFollowsAtADistanceStays() {
+    void keepsAMemberWithSmallConstantLag() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         for (long end = 10; end < 1_000; end += 10) {
@@ -58,11 +58,9 @@ class IsrProposalTest {
         }
     }
 
-    /**
-     * Rule 17: a leader that does not hear a member does not wait for what only slowness excuses.
-     */
+    /** Rule 17: the longer lag limit applies only to a subscribed member. */
     @Test
-    void aMemberThatIsAwayLeavesSoonerThanOneThatIsSlow() {
+    void removesADisconnectedMemberSoonerThanASlowOne() {
         leader.state = elected(0, 0, isr(1, 1, 2, 3), false);
         leader.subscribe(2, 0);
         leader.subscribe(3, 0);
@@ -80,7 +78,7 @@ class IsrProposalTest {
 
     /** Rule 17: nothing waits for it. */
     @Test
-    void aMemberThatIsAwayAndHasAllStays() {
+    void keepsADisconnectedMemberThatIsCaughtUp() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.acknowledge(2, 0);
@@ -92,7 +90,7 @@ class IsrProposalTest {
 
     /** Rule 37. */
     @Test
-    void theLateEndOfAnOlderSubscriptionIsNoAbsence() {
+    void ignoresTheLateEndOfAnOlderSubscription() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.subscribe(2, 2, 0, EPOCH - 1);
@@ -105,11 +103,11 @@ class IsrProposalTest {
     }
 
     /**
-     * Rule 18: with too few in sync the high watermark stands still, so that to have reached it
-     * says nothing of a replica.
+     * Rule 18: below min ISR the high watermark does not advance, so reaching it does not prove
+     * that a replica has caught up.
      */
     @Test
-    void whoLeftForItsLagDoesNotJoinBeforeItHasCaughtUp() {
+    void laggingReplicaRejoinsOnlyAfterCatchingUp() {
         leader.state = elected(0, 0, under(1, 2, 1), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -122,7 +120,7 @@ class IsrProposalTest {
 
     /** Rule 18. */
     @Test
-    void whoIsAwayDoesNotJoin() {
+    void disconnectedReplicaDoesNotJoin() {
         leader.state = elected(0, 0, isr(1, 1), false);
         leader.subscribe(2, 0);
         leader.step(new Unsubscribed(2, 12, 1));
@@ -132,7 +130,7 @@ class IsrProposalTest {
 
     /** Rule 17: its lag counts from the first record that it lacks. */
     @Test
-    void aMemberThatHadAllWhileNothingCameStays() {
+    void keepsACaughtUpMemberAfterAnIdlePeriod() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.acknowledge(2, 0);
@@ -189,7 +187,7 @@ class IsrProposalTest {
 
     /** Rule 19. */
     @Test
-    void aProposalNamesWhatItIsBasedOn() {
+    void proposalCarriesTheEpochsThatItIsBasedOn() {
         leader.state = elected(0, 0, isr(4, 1), false);
         leader.subscribe(2, 0);
         leader.acknowledge(2, 0);
@@ -212,7 +210,7 @@ class IsrProposalTest {
 
     /** Rule 20: a refused proposal counts no more, and is repeated after a pause. */
     @Test
-    void aRefusedMemberDoesNotHoldTheHighWatermark() {
+    void memberOfARejectedProposalDoesNotLimitTheHighWatermark() {
         leader.aProposalIsInFlight();
         leader.step(new ProposalAnswered(1, Outcome.REFUSED));
         assertThat(leader.proposedMembers()).isEmpty();
@@ -225,9 +223,9 @@ class IsrProposalTest {
         assertThat(leader.proposedMembers()).isEqualTo(members(1, 2));
     }
 
-    /** Rule 20: an unknown outcome is no refusal, also when a later one is refused. */
+    /** Rule 20: an unknown outcome is not a rejection, even if a later proposal is rejected. */
     @Test
-    void aMemberCountsWhileAnyProposalOfItMayHaveBeenTaken() {
+    void memberCountsWhileAnyProposalOfItMayHaveBeenAccepted() {
         leader.aProposalIsInFlight();
         leader.step(new ProposalAnswered(1, Outcome.UNKNOWN));
         leader.now += PAUSE;
@@ -239,9 +237,9 @@ class IsrProposalTest {
         assertThat(leader.state.highWatermark()).isEqualTo(20);
     }
 
-    /** Rule 20: what is in doubt is settled by the next proposal, be it of the same members. */
+    /** Rule 20: the next proposal resolves an unknown outcome, even with the same members. */
     @Test
-    void asksForTheSameMembersAgainWhileAnOutcomeIsInDoubt() {
+    void proposesTheSameIsrAgainWhileAnOutcomeIsUnknown() {
         leader.aProposalIsInFlight();
         leader.step(new ProposalAnswered(1, Outcome.UNKNOWN));
         leader.step(new Appended(20));
@@ -253,7 +251,7 @@ class IsrProposalTest {
     }
 
     @Test
-    void anAnswerToAnOlderProposalSaysNothing() {
+    void ignoresTheResponseToAnOlderProposal() {
         leader.aProposalIsInFlight();
         leader.step(new ViewChanged(isr(2, 1)));
         assertThat(leader.proposedMembers()).isEqualTo(members(1, 2));

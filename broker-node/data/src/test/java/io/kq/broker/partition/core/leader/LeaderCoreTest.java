@@ -59,9 +59,9 @@ class LeaderCoreTest {
         assertThat(leader.state.highWatermark()).isEqualTo(4);
     }
 
-    /** Rule 15: who was elected uncleanly may have heard of more than its disk has. */
+    /** Rule 15: an uncleanly elected leader may know a high watermark above its durable end. */
     @Test
-    void withFsyncItShowsNothingOfBeforeThatIsNotOnItsDisk() {
+    void withFsyncANewLeaderHidesUnsyncedRecords() {
         leader.state = elected(10, 10, under(1, 2, 1), true);
         assertThat(leader.state.highWatermark()).isZero();
         assertThat(leader.core.isReadable(leader.state)).isFalse();
@@ -76,7 +76,7 @@ class LeaderCoreTest {
 
     /** Rule 12. */
     @Test
-    void theSlowestMemberOfTheIsrHoldsTheHighWatermark() {
+    void slowestIsrMemberLimitsTheHighWatermark() {
         leader.state = elected(0, 0, isr(1, 1, 2, 3), false);
         leader.subscribe(2, 0);
         leader.subscribe(3, 0);
@@ -88,9 +88,9 @@ class LeaderCoreTest {
         assertThat(leader.effects).containsExactly(new AnswerCommitted(6));
     }
 
-    /** Rules 12 and 18: who is proposed counts before the quorum says so. */
+    /** Rules 12 and 18: a proposed member counts before the quorum commits it. */
     @Test
-    void aProposedMemberHoldsTheHighWatermark() {
+    void proposedMemberLimitsTheHighWatermark() {
         leader.state = elected(0, 0, isr(1, 1), false);
         leader.step(new Appended(10));
         leader.subscribe(2, 0);
@@ -104,7 +104,7 @@ class LeaderCoreTest {
 
     /** Rule 12's canary: by the committed ISR alone, a record is committed that member 2 lacks. */
     @Test
-    void theRuleOfTheCommittedIsrAloneIsSeenToBeWrong() {
+    void ignoringProposedMembersCommitsRecordsThatTheyLack() {
         leader.core =
                 new LeaderCore(Wrong.highWatermark(HighWatermark::leastCommitted), BOUNDS, PAUSE);
         leader.aProposalIsInFlight();
@@ -115,7 +115,7 @@ class LeaderCoreTest {
 
     /** Rule 14. */
     @Test
-    void standsStillWhileTheIsrIsUnderTheMinimum() {
+    void highWatermarkDoesNotAdvanceBelowMinIsr() {
         leader.state = elected(0, 0, under(1, 2, 1), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -126,7 +126,7 @@ class LeaderCoreTest {
         assertThat(leader.effects).containsExactly(new AnswerCommitted(10));
     }
 
-    /** Rule 13: words of another epoch, incarnation or subscription say nothing about this copy. */
+    /** Rule 13: acknowledgements of another epoch, incarnation or subscription do not count. */
     @Test
     void countsAcknowledgementsOfThisEpochIncarnationAndGenerationOnly() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
@@ -145,7 +145,7 @@ class LeaderCoreTest {
 
     /** Rule 13: a new subscription has acknowledged nothing yet. */
     @Test
-    void aMemberThatSubscribesAnewHoldsTheHighWatermarkUntilItAcknowledges() {
+    void resubscribedMemberLimitsTheHighWatermarkUntilItAcknowledges() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -158,9 +158,9 @@ class LeaderCoreTest {
         assertThat(leader.state.highWatermark()).isEqualTo(20);
     }
 
-    /** Rule 13: an incarnation's words end with it. */
+    /** Rule 13: acknowledgements expire with their incarnation. */
     @Test
-    void forgetsWhatTheIncarnationBeforeHasAcknowledged() {
+    void discardsAcknowledgementsOfThePreviousIncarnation() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -196,7 +196,7 @@ class LeaderCoreTest {
 
     /** Rule 16. */
     @Test
-    void neverMovesBackWhenAMemberJoinsThatIsBehind() {
+    void highWatermarkDoesNotDecreaseWhenALaggingMemberJoins() {
         leader.state = elected(0, 0, isr(1, 1), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -214,9 +214,9 @@ class LeaderCoreTest {
         assertThat(leader.state.highWatermark()).isZero();
     }
 
-    /** Rule 2 (R16): an epoch that is over answers nobody any more. */
+    /** Rule 2 (R16): an epoch that has ended acknowledges nothing. */
     @Test
-    void aResignedLeaderAbandonsThoseWhoWaitAndTakesNoStepAnyMore() {
+    void resignedLeaderFailsPendingAppendsAndIgnoresFurtherInputs() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.subscribe(2, 0);
         leader.step(new Appended(10));
@@ -231,7 +231,7 @@ class LeaderCoreTest {
 
     /** Rule 4. */
     @Test
-    void refusesSubscriptionsThatAreNotOfThisEpochOrOfARegisteredReplica() {
+    void rejectsSubscriptionsOfOtherEpochsOrUnregisteredReplicas() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.step(new Subscribed(2, 12, 1, EPOCH - 1, 0, -1, -1, 0, 0));
         assertThat(leader.effects).containsExactly(new Refuse(2, 1, Refusal.OLDER_EPOCH));
@@ -247,7 +247,7 @@ class LeaderCoreTest {
 
     /** Rule 5. */
     @Test
-    void pushesToAFollowerWhoseLogIsTheBeginningOfItsOwn() {
+    void pushesToAFollowerWhoseLogIsAPrefixOfItsOwn() {
         leader.state = elected(100, 60, isr(1, 1, 2), false);
         leader.step(new Subscribed(2, 12, 1, EPOCH, 40, 5, 5, 40, 10));
         assertThat(leader.effects).containsExactly(new Push(2, 1, 40));
@@ -255,7 +255,7 @@ class LeaderCoreTest {
 
     /** Rule 5. */
     @Test
-    void tellsAFollowerWhereTheirLogsPart() {
+    void tellsAFollowerWhereTheirLogsDiverge() {
         leader.state = elected(100, 60, isr(1, 1, 2), false);
         leader.step(new Subscribed(2, 12, 1, EPOCH, 41, 5, 5, 40, 10));
         assertThat(leader.effects).containsExactly(new TellDiverged(2, 1, 5, 40));
@@ -267,7 +267,7 @@ class LeaderCoreTest {
 
     /** Rule 5: all that it had was committed, and deleted since. */
     @Test
-    void anEmptyLogOfWhoMayLeadIsTheRestOfThisOne() {
+    void acceptsTheEmptyLogOfAnElectableReplica() {
         IsrView isr = new IsrView(1, List.of(1, 2), List.of(3), isr(1, 1).replicas(), 1);
         leader.state = elected(100, 60, isr, false);
         leader.step(new Subscribed(2, 12, 1, EPOCH, 50, -1, -1, 10, 10));
@@ -280,7 +280,7 @@ class LeaderCoreTest {
 
     /** Rule 5: it may be the rest of a log that an unclean election has ended. */
     @Test
-    void anyOtherEmptyLogBeginsAnewWhereTheLeadersDoes() {
+    void anyOtherEmptyLogRestartsAtTheLeadersLogStart() {
         leader.state = elected(100, 60, isr(1, 1, 2), false);
         leader.step(new Subscribed(3, 13, 1, EPOCH, 50, -1, -1, 10, 10));
         assertThat(leader.effects).containsExactly(new TellDiverged(3, 1, -1, 10));
@@ -312,7 +312,7 @@ class LeaderCoreTest {
     }
 
     @Test
-    void refusesAnOlderSubscriptionThatComesLate() {
+    void rejectsALateSubscriptionOfAnOlderGeneration() {
         leader.state = elected(100, 60, isr(1, 1, 2), false);
         leader.subscribe(2, 5, 100, 6);
         leader.subscribe(2, 4, 90, 6);
@@ -323,7 +323,7 @@ class LeaderCoreTest {
 
     /** Rule 27. */
     @Test
-    void takesNothingWhileTheIsrIsUnderTheMinimum() {
+    void rejectsWritesBelowMinIsr() {
         leader.state = elected(0, 0, under(1, 2, 1), false);
         assertThat(Admission.of(leader.state, true)).isEqualTo(Admission.NOT_ENOUGH_REPLICAS);
         assertThat(Admission.of(leader.state, false)).isEqualTo(Admission.NOT_ENOUGH_REPLICAS);
@@ -331,7 +331,7 @@ class LeaderCoreTest {
 
     /** Rule 28. */
     @Test
-    void withoutAControllerItTakesOnlyWhatAllAcknowledgeAndProposesNothing() {
+    void withoutAControllerAcceptsOnlyAcksAllAndProposesNothing() {
         leader.state = elected(0, 0, isr(1, 1, 2), false);
         leader.step(new ControllerReach(true));
         assertThat(Admission.of(leader.state, true)).isEqualTo(Admission.TAKEN);
@@ -345,7 +345,7 @@ class LeaderCoreTest {
     }
 
     @Test
-    void endsTheSubscriptionOfAReplicaThatTheImageTookAway() {
+    void endsTheSubscriptionOfARemovedReplica() {
         leader.state = elected(0, 0, isr(1, 1, 2, 3), false);
         leader.subscribe(3, 0);
         List<ReplicaView> replicas =

@@ -31,7 +31,7 @@ class ReaderMatchTest {
     }
 
     @Test
-    void aLogThatHasAllThatWasReadIsTheSame() {
+    void logWithAllConsumedRecordsDoesNotDiverge() {
         epochs.put(1, 0L);
         epochs.put(4, 50L);
         log(0, 100);
@@ -44,7 +44,7 @@ class ReaderMatchTest {
 
     /** All replicas came back empty, and much was written since. */
     @Test
-    void aNewLogPartsAtItsStart() {
+    void newLogDivergesAtItsStart() {
         epochs.put(1_000_001, 0L);
         log(0, 500);
         assertThat(partsAt(100, 1)).hasValue(0);
@@ -56,7 +56,7 @@ class ReaderMatchTest {
     }
 
     @Test
-    void aLogThatLostItsEndPartsThere() {
+    void truncatedLogDivergesAtTheTruncation() {
         epochs.put(1, 0L);
         log(0, 80);
         assertThat(partsAt(100, 1)).hasValue(80);
