@@ -6,8 +6,8 @@ import io.kq.protocol.history.History;
  * The leader that the metadata image shows to a follower.
  *
  * @param nodeId {@link #NOBODY} if nobody leads, or the follower's own node does
- * @param leaderEpoch of the leader, or of the time without one
- * @param history of the partition in that epoch
+ * @param leaderEpoch the current leader epoch, which a period without a leader also has
+ * @param history the partition's history as of that epoch
  */
 public record FollowedLeader(int nodeId, int leaderEpoch, History history) {
 

@@ -33,28 +33,34 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides what a follower does about its leader's words. Pure: the same state, input and time give
- * the same step, on any thread.
+ * The state machine of a follower. It decides when to subscribe to the leader, what to append and
+ * acknowledge, and when to truncate or restart the log. To <em>restart</em> a log is to replace it
+ * with an empty one at a given offset.
+ *
+ * <p>It is pure and thread-safe: the same state, input and time give the same result. The caller
+ * keeps the state and executes the effects.
+ *
+ * <p>Each step checks that the high watermark is within the log, and that the leader epoch never
+ * decreases.
  */
 public final class FollowerCore {
 
     private final FollowerRules rules;
-    private final long longestPauseNanos;
+    private final long maxBackoffNanos;
 
     /**
-     * A core with kq's rules.
+     * Creates a core with the production rules.
      *
-     * @param longestPauseNanos between a subscription that was refused or lost and the next; the
-     *     first ones are shorter
+     * @param maxBackoffNanos the maximum backoff after a subscription was rejected or lost
      */
-    public FollowerCore(long longestPauseNanos) {
-        this(FollowerRules.STANDARD, longestPauseNanos);
+    public FollowerCore(long maxBackoffNanos) {
+        this(FollowerRules.STANDARD, maxBackoffNanos);
     }
 
-    /** A core with rules of its own. */
-    public FollowerCore(FollowerRules rules, long longestPauseNanos) {
+    /** Creates a core with the given rules, for tests. */
+    public FollowerCore(FollowerRules rules, long maxBackoffNanos) {
         this.rules = rules;
-        this.longestPauseNanos = longestPauseNanos;
+        this.maxBackoffNanos = maxBackoffNanos;
     }
 
     /** The exclusive end of what consumers may read, or {@link ReadableEnd#NONE}. */
@@ -62,11 +68,11 @@ public final class FollowerCore {
         return rules.reads().of(state);
     }
 
-    /** The state after a step, and what is to be done about it. */
+    /** The state after a step, and the effects that the caller must execute. */
     public record Step(FollowerState next, List<FollowerEffect> effects) {}
 
     /**
-     * One step.
+     * Applies one input.
      *
      * @param nowNanos monotonic
      */
@@ -91,78 +97,79 @@ public final class FollowerCore {
 
     private Step decide(FollowerState state, FollowerInput input, long nowNanos) {
         if (input instanceof Pushed pushed) {
-            return pushed(state, pushed, nowNanos);
+            return onPushed(state, pushed, nowNanos);
         }
         if (input instanceof Appended appended) {
-            return appended(state, appended);
+            return onAppended(state, appended);
         }
         if (input instanceof BecameDurable durable) {
-            return durable(state, durable.endOffset());
+            return onDurable(state, durable.endOffset());
         }
         if (input instanceof StartAdvanced advanced) {
-            return startAdvanced(state, advanced.startOffset());
+            return onStartAdvanced(state, advanced.startOffset());
         }
         if (input instanceof LeaderChanged changed) {
-            return leaderChanged(state, changed.leader());
+            return onLeaderChanged(state, changed.leader());
         }
         if (input instanceof Diverged diverged) {
-            return diverged(state, diverged, nowNanos);
+            return onDiverged(state, diverged, nowNanos);
         }
         if (input instanceof LogChanged changed) {
-            return logChanged(state, changed.log());
+            return onLogChanged(state, changed.log());
         }
         if (input instanceof SubscriptionLost lost) {
             return lost.generation() == state.generation() && state.isSubscribed()
-                    ? pausing(state, List.of(), nowNanos)
-                    : nothing(state);
+                    ? backOff(state, List.of(), nowNanos)
+                    : noEffects(state);
         }
         if (input instanceof PushRefused) {
-            return state.isSubscribed() ? givenUp(state, nowNanos) : nothing(state);
+            return state.isSubscribed() ? unsubscribeAndBackOff(state, nowNanos) : noEffects(state);
         }
         if (input instanceof MissedRemoval missed) {
             return state.isSubscribed()
-                    ? restarting(state, missed.leaderLogStart())
-                    : nothing(state);
+                    ? restartLog(state, missed.leaderLogStart())
+                    : noEffects(state);
         }
         if (input instanceof LogStartRequired required) {
-            return logStartRequired(state, required);
+            return onLogStartRequired(state, required);
         }
         if (input instanceof StorageHealth health) {
-            return storageHealth(state, health.failed());
+            return onStorageHealth(state, health.failed());
         }
         if (input instanceof FlushChanged flush) {
-            return reached(state, state.withDisk(flush.fsync(), state.storageFailed()));
+            return acknowledgeIfAdvanced(
+                    state, state.withDisk(flush.fsync(), state.storageFailed()));
         }
         if (input instanceof Ticked) {
             return state.phase() == Phase.PAUSING && nowNanos - state.retry().atNanos() >= 0
-                    ? subscribing(state, List.of())
-                    : nothing(state);
+                    ? subscribe(state, List.of())
+                    : noEffects(state);
         }
         throw new IllegalStateException("no rule for " + input);
     }
 
-    private static Step nothing(FollowerState state) {
+    private static Step noEffects(FollowerState state) {
         return new Step(state, List.of());
     }
 
-    /** An older epoch is late news (M9). A new one gives a halted replica another chance. */
-    private static Step leaderChanged(FollowerState state, FollowedLeader leader) {
+    /** Ignores an older leader epoch (M9). In a new one, even a halted replica subscribes again. */
+    private static Step onLeaderChanged(FollowerState state, FollowedLeader leader) {
         if (leader.leaderEpoch() < state.leader().leaderEpoch() || leader.equals(state.leader())) {
-            return nothing(state);
+            return noEffects(state);
         }
         if (leader.leaderEpoch() == state.leader().leaderEpoch()
                 && leader.nodeId() == state.leader().nodeId()) {
-            return nothing(state.withLeader(leader));
+            return noEffects(state.withLeader(leader));
         }
         List<FollowerEffect> effects = new ArrayList<>();
         if (state.isSubscribed()) {
             effects.add(unsubscribe(state));
         }
         FollowerState next = state.withLeader(leader);
-        return next.phase() == Phase.CUTTING ? new Step(next, effects) : subscribing(next, effects);
+        return next.phase() == Phase.CUTTING ? new Step(next, effects) : subscribe(next, effects);
     }
 
-    private static Step subscribing(FollowerState state, List<FollowerEffect> before) {
+    private static Step subscribe(FollowerState state, List<FollowerEffect> before) {
         if (!state.leader().exists()) {
             return new Step(state.with(Phase.IDLE), before);
         }
@@ -178,24 +185,24 @@ public final class FollowerCore {
         return new Step(next, effects);
     }
 
-    private Step pausing(FollowerState state, List<FollowerEffect> before, long nowNanos) {
-        FollowerState next = state.pausing(nowNanos, longestPauseNanos);
+    private Step backOff(FollowerState state, List<FollowerEffect> before, long nowNanos) {
+        FollowerState next = state.pausing(nowNanos, maxBackoffNanos);
         List<FollowerEffect> effects = new ArrayList<>(before);
         effects.add(new WakeAt(next.retry().atNanos()));
         return new Step(next, effects);
     }
 
-    /** Ends the subscription from this side, to begin another one. */
-    private Step givenUp(FollowerState state, long nowNanos) {
-        return pausing(state, List.of(unsubscribe(state)), nowNanos);
+    /** Cancels the subscription, and subscribes again after a backoff. */
+    private Step unsubscribeAndBackOff(FollowerState state, long nowNanos) {
+        return backOff(state, List.of(unsubscribe(state)), nowNanos);
     }
 
-    private Step pushed(FollowerState state, Pushed input, long nowNanos) {
+    private Step onPushed(FollowerState state, Pushed input, long nowNanos) {
         if (!rules.responses().accepts(state, input.generation(), input.leaderEpoch())) {
-            return nothing(state);
+            return noEffects(state);
         }
         if (state.storageFailed()) {
-            return failed(state);
+            return reportDiskFailure(state);
         }
         if (input.spansLogStart() && input.leaderLogStart() >= state.log().endOffset()) {
             return new Step(
@@ -203,27 +210,27 @@ public final class FollowerCore {
                     List.of(unsubscribe(state), new RestartInBatch(input.leaderLogStart())));
         }
         if (input.leaderLogStart() > state.log().endOffset()) {
-            return restarting(state, input.leaderLogStart());
+            return restartLog(state, input.leaderLogStart());
         }
         if (state.phase() == Phase.SUBSCRIBING && isUnverified(state, input.leaderLogStart())) {
-            return restarting(state, input.leaderLogStart());
+            return restartLog(state, input.leaderLogStart());
         }
         HistoryMark mark = state.log().mark();
         if (!state.leader().history().includes(mark) || mark.startInferred()) {
-            // The leader has accepted this log, which counts for nothing until that is saved.
-            return changing(state, new SaveMark(state.leader().leaderEpoch()));
+            // The leader has accepted this log, but only a saved mark proves that in an election.
+            return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
         if (state.phase() == Phase.SUBSCRIBING && commitsLate(state, input.leaderHighWatermark())) {
-            return changing(state, new SaveMark(state.leader().leaderEpoch()));
+            return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
         List<FollowerEffect> effects = new ArrayList<>(2);
-        FollowerState next = trimmed(told(state, input), input, effects);
+        FollowerState next = applyLogStart(applyHighWatermark(state, input), input, effects);
         if (state.phase() == Phase.SUBSCRIBING) {
             next = next.with(Phase.FOLLOWING);
             effects.add(acknowledge(next));
         }
         if (input.hasData() && input.baseOffset() > next.log().endOffset()) {
-            return givenUp(next, nowNanos);
+            return unsubscribeAndBackOff(next, nowNanos);
         }
         if (input.hasData() && input.baseOffset() == next.log().endOffset()) {
             effects.add(new Take());
@@ -231,8 +238,8 @@ public final class FollowerCore {
         return new Step(next, effects);
     }
 
-    private static Step restarting(FollowerState state, long startOffset) {
-        return changing(state, new Restart(startOffset, state.leader().leaderEpoch()));
+    private static Step restartLog(FollowerState state, long startOffset) {
+        return beginLogChange(state, new Restart(startOffset, state.leader().leaderEpoch()));
     }
 
     /**
@@ -254,8 +261,8 @@ public final class FollowerCore {
     }
 
     /**
-     * Whether its acknowledgement may commit records that a leader since their epoch had replaced.
-     * Nothing but a mark would then show that they outrank the replacements (rule 46).
+     * Whether its acknowledgement may commit old records at offsets where a leader in between wrote
+     * others (Raft, figure 8). Only a saved mark then shows an election which to keep (rule 46).
      */
     private static boolean commitsLate(FollowerState state, long leaderHighWatermark) {
         LogEnds log = state.log();
@@ -265,12 +272,13 @@ public final class FollowerCore {
                 && log.mark().acceptedEpoch() < epoch;
     }
 
-    private static Step changing(FollowerState state, FollowerEffect change) {
+    /** Unsubscribes and starts a change to the log. {@link LogChanged} subscribes again. */
+    private static Step beginLogChange(FollowerState state, FollowerEffect change) {
         return new Step(state.with(Phase.CUTTING), List.of(unsubscribe(state), change));
     }
 
     /** In a later epoch the log may no longer be the one that the controller compared. */
-    private static Step logStartRequired(FollowerState state, LogStartRequired input) {
+    private static Step onLogStartRequired(FollowerState state, LogStartRequired input) {
         boolean applies =
                 input.leaderEpoch() == state.leader().leaderEpoch()
                         && !state.leader().exists()
@@ -280,10 +288,10 @@ public final class FollowerCore {
         return applies
                 ? new Step(
                         state.with(Phase.CUTTING), List.of(new DeleteBefore(input.startOffset())))
-                : nothing(state);
+                : noEffects(state);
     }
 
-    private static FollowerState told(FollowerState state, Pushed input) {
+    private static FollowerState applyHighWatermark(FollowerState state, Pushed input) {
         return state.with(
                 state.log(),
                 state.watermark()
@@ -294,8 +302,8 @@ public final class FollowerCore {
                                 state.log().endOffset()));
     }
 
-    /** The log start follows the leader's, as far as is known to be committed (rule 11). */
-    private static FollowerState trimmed(
+    /** Advances the log start to the leader's, but not above the high watermark (rule 11). */
+    private static FollowerState applyLogStart(
             FollowerState state, Pushed input, List<FollowerEffect> effects) {
         long start = Math.min(input.leaderLogStart(), state.highWatermark());
         // A new subscription repeats a deletion that failed.
@@ -324,7 +332,7 @@ public final class FollowerCore {
                 state.storageFailed());
     }
 
-    private static Step appended(FollowerState state, Appended input) {
+    private static Step onAppended(FollowerState state, Appended input) {
         LogEnds log = state.log().appended(input.endOffset(), input.lastEpoch());
         KnownWatermark watermark = state.watermark();
         FollowerState next =
@@ -333,45 +341,49 @@ public final class FollowerCore {
                         watermark.raised(
                                 watermark.told(), state.leader().leaderEpoch(), log.endOffset()));
         if (next.phase() == Phase.FOLLOWING && commitsLate(next, watermark.told())) {
-            return changing(next, new SaveMark(next.leader().leaderEpoch()));
+            return beginLogChange(next, new SaveMark(next.leader().leaderEpoch()));
         }
         return !next.fsync() && next.phase() == Phase.FOLLOWING
                 ? new Step(next, List.of(acknowledge(next)))
-                : nothing(next);
+                : noEffects(next);
     }
 
-    private static Step durable(FollowerState state, long endOffset) {
+    private static Step onDurable(FollowerState state, long endOffset) {
         FollowerState next = state.with(state.log().durable(endOffset), state.watermark());
-        return reached(state, next);
+        return acknowledgeIfAdvanced(state, next);
     }
 
-    private static Step startAdvanced(FollowerState state, long startOffset) {
+    private static Step onStartAdvanced(FollowerState state, long startOffset) {
         FollowerState next =
                 state.with(state.log().durablyStartingAt(startOffset), state.watermark());
         return next.phase() == Phase.FOLLOWING
                 ? new Step(next, List.of(acknowledge(next)))
-                : nothing(next);
+                : noEffects(next);
     }
 
     /** Acknowledges if there is more to acknowledge than before. */
-    private static Step reached(FollowerState before, FollowerState next) {
+    private static Step acknowledgeIfAdvanced(FollowerState before, FollowerState next) {
         boolean more = next.acknowledgedEnd() > before.acknowledgedEnd();
         return more && next.phase() == Phase.FOLLOWING
                 ? new Step(next, List.of(acknowledge(next)))
-                : nothing(next);
+                : noEffects(next);
     }
 
-    private Step diverged(FollowerState state, Diverged input, long nowNanos) {
+    /**
+     * Truncates the log to where it diverges from the leader's, or halts if that would delete
+     * records that are known to be committed (rule 7).
+     */
+    private Step onDiverged(FollowerState state, Diverged input, long nowNanos) {
         if (!rules.responses().accepts(state, input.generation(), input.leaderEpoch())) {
-            return nothing(state);
+            return noEffects(state);
         }
         if (state.storageFailed()) {
-            return nothing(state.with(Phase.IDLE));
+            return noEffects(state.with(Phase.IDLE));
         }
         long point = rules.truncation().point(input, state);
         if (point >= state.log().endOffset()) {
-            // Nothing of this log is in the way: ask again.
-            return pausing(state, List.of(), nowNanos);
+            // There is nothing to truncate, so subscribe again.
+            return backOff(state, List.of(), nowNanos);
         }
         boolean allowed =
                 point >= state.highWatermark()
@@ -399,28 +411,28 @@ public final class FollowerCore {
                 : new Cut(point, atLeaderStart || point == start);
     }
 
-    private static Step logChanged(FollowerState state, LogEnds log) {
+    private static Step onLogChanged(FollowerState state, LogEnds log) {
         FollowerState next = state.with(log, state.watermark().within(log));
         if (next.phase() != Phase.CUTTING) {
-            return nothing(next);
+            return noEffects(next);
         }
-        return next.storageFailed() ? nothing(next.with(Phase.IDLE)) : subscribing(next, List.of());
+        return next.storageFailed() ? noEffects(next.with(Phase.IDLE)) : subscribe(next, List.of());
     }
 
-    /** Tells the leader, which takes a member that cannot write out of the ISR (rule 17). */
-    private static Step failed(FollowerState state) {
+    /** Reports a failed disk, so that the leader removes this replica from the ISR (rule 17). */
+    private static Step reportDiskFailure(FollowerState state) {
         FollowerState next = state.with(Phase.IDLE);
         return new Step(next, List.of(acknowledge(next), unsubscribe(next)));
     }
 
-    private static Step storageHealth(FollowerState state, boolean failed) {
+    private static Step onStorageHealth(FollowerState state, boolean failed) {
         if (failed == state.storageFailed()) {
-            return nothing(state);
+            return noEffects(state);
         }
         FollowerState next = state.withDisk(state.fsync(), failed);
         if (failed) {
-            return next.phase() == Phase.FOLLOWING ? failed(next) : nothing(next);
+            return next.phase() == Phase.FOLLOWING ? reportDiskFailure(next) : noEffects(next);
         }
-        return next.phase() == Phase.IDLE ? subscribing(next, List.of()) : nothing(next);
+        return next.phase() == Phase.IDLE ? subscribe(next, List.of()) : noEffects(next);
     }
 }

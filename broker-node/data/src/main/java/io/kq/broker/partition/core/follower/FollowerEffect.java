@@ -1,20 +1,20 @@
 package io.kq.broker.partition.core.follower;
 
-/** What the shell has to do after a step, in this order. */
+/** An action that the caller of {@link FollowerCore#step} must take, in the order given. */
 public sealed interface FollowerEffect {
 
-    /** Asks the leader for its log from the own end on. */
+    /** Subscribes to the leader's log from the follower's log end. */
     record Subscribe(int leader, long generation, int leaderEpoch, long endOffset, int lastEpoch)
             implements FollowerEffect {}
 
-    /** Tells the leader that nothing more is wanted of a subscription. */
+    /** Cancels a subscription. */
     record Unsubscribe(int leader, long generation) implements FollowerEffect {}
 
-    /** Appends what was pushed; {@link FollowerInput.Appended} follows. */
+    /** Appends the pushed batches; {@link FollowerInput.Appended} follows. */
     record Take() implements FollowerEffect {}
 
     /**
-     * Cuts the log; {@link FollowerInput.LogChanged} follows.
+     * Truncates the log; {@link FollowerInput.LogChanged} follows.
      *
      * @param toLogStart the offset is the leader's log start or this log's, so everything before it
      *     is deleted. It may then be inside a batch of this log, which is emptied instead
@@ -52,7 +52,7 @@ public sealed interface FollowerEffect {
     /** Deletes the records before an offset; {@link FollowerInput.StartAdvanced} follows. */
     record AdvanceLogStart(long startOffset) implements FollowerEffect {}
 
-    /** Tells the leader how far this replica has the log. */
+    /** Reports the replicated end, the durable log start and any disk failure to the leader. */
     record Acknowledge(
             int leader,
             long generation,
@@ -62,13 +62,13 @@ public sealed interface FollowerEffect {
             boolean failed)
             implements FollowerEffect {}
 
-    /** Sees to it that {@link FollowerInput.Ticked} comes at that time. */
+    /** Schedules a {@link FollowerInput.Ticked} for this time. */
     record WakeAt(long nanos) implements FollowerEffect {}
 
     /**
-     * Reports that this replica stands still: to go on it would have to cut committed records.
+     * Reports that replication has stopped, because it would truncate committed records.
      *
-     * @param cutOffset where the leader's log and this one part
+     * @param cutOffset the offset at which this log diverges from the leader's
      */
     record Halt(long cutOffset, long highWatermark) implements FollowerEffect {}
 }

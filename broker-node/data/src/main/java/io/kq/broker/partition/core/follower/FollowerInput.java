@@ -1,18 +1,17 @@
 package io.kq.broker.partition.core.follower;
 
-/** What can happen to a follower. */
+/** An event that {@link FollowerCore} handles. */
 public sealed interface FollowerInput {
 
-    /** The metadata image shows this leader, or none that is to be followed. */
+    /** The metadata image shows this leader, or no leader to follow. */
     record LeaderChanged(FollowedLeader leader) implements FollowerInput {}
 
     /**
-     * The leader pushed: it has taken the subscription.
+     * The leader sent records or watermarks, which also means that it accepted the subscription.
      *
-     * @param generation of the subscription that it pushed for
-     * @param baseOffset of the first batch, {@link #NO_DATA} if there is none
-     * @param leaderHighWatermark as the leader knows it
-     * @param leaderLogStart first offset that the leader still has
+     * @param generation the generation of that subscription
+     * @param baseOffset the base offset of the first batch, or {@link #NO_DATA}
+     * @param leaderLogStart the leader's log start offset
      * @param spansLogStart the first batch has records both before and from {@code leaderLogStart}
      */
     record Pushed(
@@ -41,13 +40,13 @@ public sealed interface FollowerInput {
     }
 
     /**
-     * The leader's log is another one from some point on.
+     * The leader reports that this log diverges from its own.
      *
-     * @param epoch the largest in the leader's log that is not above the follower's last one; -1:
-     *     it has none, and {@code endOffset} is where its log starts
-     * @param endOffset where that epoch ends in the leader's log
-     * @param ownEpoch in the follower's log, the largest epoch that is not above {@code epoch}
-     * @param ownEpochEnd where that ends in the follower's log
+     * @param epoch the largest epoch in the leader's log that is not above the follower's last one.
+     *     If there is none, it is -1 and {@code endOffset} is the leader's log start
+     * @param endOffset the end of {@code epoch} in the leader's log
+     * @param ownEpoch the largest epoch in the follower's log that is not above {@code epoch}
+     * @param ownEpochEnd the end of {@code ownEpoch} in the follower's log
      */
     record Diverged(
             long generation,
@@ -61,10 +60,10 @@ public sealed interface FollowerInput {
     /** The leader ended the subscription, or cannot be reached. */
     record SubscriptionLost(long generation) implements FollowerInput {}
 
-    /** What was pushed is in the log, which ends at {@code endOffset} now. */
+    /** Pushed batches were appended, and the log now ends at {@code endOffset}. */
     record Appended(long endOffset, int lastEpoch) implements FollowerInput {}
 
-    /** What was pushed cannot be a leader's log from here on: damaged, or out of order. */
+    /** The log rejected a pushed batch, for example as corrupt or out of order. */
     record PushRefused() implements FollowerInput {}
 
     /**
@@ -81,22 +80,24 @@ public sealed interface FollowerInput {
     /** The records before {@code startOffset} are durably deleted. */
     record StartAdvanced(long startOffset) implements FollowerInput {}
 
-    /** The log was cut, or begun anew: this is what it is now. */
+    /** A change to the log, such as a truncation, has ended and left it in this state. */
     record LogChanged(LogEnds log) implements FollowerInput {}
 
     /**
      * The controller elects this replica once its log starts at {@code startOffset} (rule 24).
      *
-     * @param leaderEpoch in which the controller compared the logs
+     * @param leaderEpoch the epoch in which the controller compared the logs
      */
     record LogStartRequired(int leaderEpoch, long startOffset) implements FollowerInput {}
 
-    /** Whether the directory takes writes. */
+    /** {@code failed} is true if the data directory accepts no writes. */
     record StorageHealth(boolean failed) implements FollowerInput {}
 
-    /** Whether only what is on the disk is acknowledged from now on. */
+    /**
+     * The topic's {@code flush} setting changed. With fsync, only synced records are acknowledged.
+     */
     record FlushChanged(boolean fsync) implements FollowerInput {}
 
-    /** Time has passed. */
+    /** The timer of a {@link FollowerEffect.WakeAt} has fired. */
     record Ticked() implements FollowerInput {}
 }

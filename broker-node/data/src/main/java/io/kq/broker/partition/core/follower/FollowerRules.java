@@ -1,16 +1,16 @@
 package io.kq.broker.partition.core.follower;
 
 /**
- * The rules of a follower that history has got wrong before, each on its own, so that a test can
- * put the wrong one in its place and see the checker find it.
+ * The follower's rules that replication protocols have got wrong in the past. Each is replaceable,
+ * so that a test can plant the wrong variant and verify that the checker finds it. Production uses
+ * {@link #STANDARD}.
  *
- * @param cutsCommitted whether a cut below the high watermark is made as any other (rule 7: it is
- *     not)
+ * @param cutsCommitted a planted bug: truncate below the high watermark instead of halting (rule 7)
  */
 public record FollowerRules(
         Truncation truncation, ResponseCheck responses, boolean cutsCommitted, ReadableEnd reads) {
 
-    /** kq's. */
+    /** The correct rules. */
     public static final FollowerRules STANDARD =
             new FollowerRules(
                     Truncation.BY_EPOCH, ResponseCheck.STRICT, false, ReadableEnd.KNOWN_COMMITTED);

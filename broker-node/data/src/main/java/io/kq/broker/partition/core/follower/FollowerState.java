@@ -1,17 +1,17 @@
 package io.kq.broker.partition.core.follower;
 
 /**
- * What a follower knows of its partition. Immutable; lives as long as the replica follows, over all
- * its leaders.
+ * The immutable state of a follower. It is carried across leader changes for as long as the replica
+ * follows.
  *
- * @param leader what the image shows
- * @param phase where the follower is with that leader
- * @param generation of the newest subscription; grows by one with each
- * @param retry in {@link Phase#PAUSING}: when to subscribe again
- * @param log its own log
- * @param watermark what it knows of the high watermark
- * @param fsync whether only what is on the disk is acknowledged
- * @param storageFailed the directory takes no more writes
+ * @param leader the leader in the metadata image
+ * @param phase the state of replication from that leader
+ * @param generation the generation of the latest subscription; each subscription adds one
+ * @param retry in {@link Phase#PAUSING}, when to subscribe again
+ * @param log the offsets of the follower's own log
+ * @param watermark the high watermark that it knows
+ * @param fsync whether it acknowledges only synced records
+ * @param storageFailed the data directory accepts no more writes
  */
 public record FollowerState(
         FollowedLeader leader,
@@ -23,28 +23,28 @@ public record FollowerState(
         boolean fsync,
         boolean storageFailed) {
 
-    /** Where a follower is with its leader. */
+    /** The state of replication from the current leader. */
     public enum Phase {
-        /** There is no leader to follow, or no disk to follow it with. */
+        /** There is no leader, or the disk has failed. */
         IDLE,
-        /** It has asked, and the leader has not answered. */
+        /** The subscription was sent, and the leader has not responded yet. */
         SUBSCRIBING,
-        /** The leader pushes. */
+        /** The leader has accepted the subscription and pushes records. */
         FOLLOWING,
-        /** Its log is being cut or begun anew; nothing else is done meanwhile. */
+        /** The log is being truncated, restarted or marked. Nothing is appended meanwhile. */
         CUTTING,
-        /** It was refused or lost the leader, and will ask again. */
+        /** The subscription was rejected or lost. The follower backs off before the next. */
         PAUSING,
-        /** To go on it would have to cut what was committed (rule 7). */
+        /** Replication has stopped, because it would truncate committed records (rule 7). */
         HALTED
     }
 
     /**
-     * A replica that follows nobody yet.
+     * The state of a follower that has no leader yet.
      *
-     * @param generation of its last subscription as a follower before, 0 if there was none
-     * @param knownHighWatermark what it heard or decided before, or the log's start
-     * @param watermarkEpoch leader epoch in which that was, -1: before this process
+     * @param generation the generation of the replica's previous subscription, or 0
+     * @param knownHighWatermark the high watermark from its previous role, or the log start
+     * @param watermarkEpoch the leader epoch in which it learned that, or -1 if unknown
      */
     public static FollowerState of(
             LogEnds log,
@@ -68,7 +68,7 @@ public record FollowerState(
         return watermark.offset();
     }
 
-    /** How far this replica may say that it has the log. */
+    /** The offset that it may acknowledge: the log end, or with fsync the durable end. */
     public long acknowledgedEnd() {
         return fsync ? Math.min(log.durableEndOffset(), log.endOffset()) : log.endOffset();
     }
@@ -85,8 +85,8 @@ public record FollowerState(
         return with(next, phase, generation, Retry.NONE);
     }
 
-    FollowerState pausing(long nowNanos, long longestNanos) {
-        return with(leader, Phase.PAUSING, generation, retry.after(nowNanos, longestNanos));
+    FollowerState pausing(long nowNanos, long maxBackoffNanos) {
+        return with(leader, Phase.PAUSING, generation, retry.after(nowNanos, maxBackoffNanos));
     }
 
     FollowerState subscribing() {
@@ -103,7 +103,9 @@ public record FollowerState(
                 leader, phase, generation, retry, log, watermark, nowFsync, nowFailed);
     }
 
-    private FollowerState with(FollowedLeader whom, Phase next, long number, Retry again) {
-        return new FollowerState(whom, next, number, again, log, watermark, fsync, storageFailed);
+    private FollowerState with(
+            FollowedLeader newLeader, Phase next, long newGeneration, Retry newRetry) {
+        return new FollowerState(
+                newLeader, next, newGeneration, newRetry, log, watermark, fsync, storageFailed);
     }
 }

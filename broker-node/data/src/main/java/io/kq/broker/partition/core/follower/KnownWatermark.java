@@ -3,16 +3,17 @@ package io.kq.broker.partition.core.follower;
 import io.kq.protocol.history.History;
 
 /**
- * What a follower knows of the high watermark.
+ * The high watermark as a follower knows it.
  *
- * @param offset the highest that a leader told and that the log has. Invariant: falls only after an
- *     unclean election (rules 7 and 10)
- * @param epoch the newest leader epoch in which that, or a higher one, was told
- * @param told by the present subscription's leader, perhaps more than the log has yet
+ * @param offset the highest that a leader has sent, capped at the log end. Invariant: decreases
+ *     only after an unclean election (rules 7 and 10)
+ * @param epoch the latest leader epoch in which a leader sent this offset or a higher one
+ * @param told the highest that the leader has sent in the current subscription, which may be above
+ *     the log end
  */
 public record KnownWatermark(long offset, int epoch, long told) {
 
-    /** Of a replica that has heard from no leader. */
+    /** The value before any leader has sent a high watermark. */
     public static final KnownWatermark NONE = new KnownWatermark(0, -1, 0);
 
     /**
@@ -26,30 +27,32 @@ public record KnownWatermark(long offset, int epoch, long told) {
         return Math.max(valid.offset(), logStart);
     }
 
-    /** Told by a leader of {@code leaderEpoch} to a follower whose log ends at {@code logEnd}. */
+    /**
+     * Applies a high watermark from the leader of {@code leaderEpoch}, capped at {@code logEnd}.
+     */
     KnownWatermark raised(long leaderHighWatermark, int leaderEpoch, long logEnd) {
-        long most = Math.max(told, leaderHighWatermark);
-        long reached = Math.min(most, logEnd);
+        long highest = Math.max(told, leaderHighWatermark);
+        long reached = Math.min(highest, logEnd);
         return reached >= offset
-                ? new KnownWatermark(reached, leaderEpoch, most)
-                : new KnownWatermark(offset, epoch, most);
+                ? new KnownWatermark(reached, leaderEpoch, highest)
+                : new KnownWatermark(offset, epoch, highest);
     }
 
     /**
-     * What still holds in {@code history}: nothing that was told before it began. Its leader may
-     * have as committed less than this log has, and members that have no more than that on their
-     * disks.
+     * Falls back to the log start if the offset was learned before the unclean election that began
+     * {@code history}. The new leader may have committed less than this log has, and its ISR
+     * members may have no more than that on disk.
      */
     KnownWatermark in(History history, long logStart) {
         return history.includes(epoch) ? this : new KnownWatermark(logStart, epoch, told);
     }
 
-    /** Another subscription begins: what its leader knows is not told yet. */
+    /** Resets {@link #told} for a new subscription. */
     KnownWatermark untold() {
         return new KnownWatermark(offset, epoch, 0);
     }
 
-    /** The log is another one now; what is left of the knowledge is as old as before. */
+    /** Clamps the offset to a log that has changed. The epoch stays the same. */
     KnownWatermark within(LogEnds log) {
         if (offset > log.endOffset()) {
             return new KnownWatermark(log.endOffset(), epoch, 0);

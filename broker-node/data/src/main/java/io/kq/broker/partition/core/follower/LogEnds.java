@@ -3,14 +3,14 @@ package io.kq.broker.partition.core.follower;
 import io.kq.protocol.history.HistoryMark;
 
 /**
- * A follower's own log.
+ * An immutable summary of a replica's local log.
  *
- * @param startOffset first offset that still exists
- * @param endOffset offset of the next record
- * @param durableEndOffset all below is on the disk
- * @param lastEpoch of the last batch, -1: there is none
- * @param durableStartOffset the start that survives a crash; behind while a deletion is under way
- * @param mark saved with the log
+ * @param startOffset the first offset that still exists
+ * @param endOffset the offset of the next record
+ * @param durableEndOffset all records below it are synced to disk
+ * @param lastEpoch the leader epoch of the last batch, or -1 if there is none
+ * @param durableStartOffset the start that survives a crash, which lags during a deletion
+ * @param mark the history mark that is saved with the log
  */
 public record LogEnds(
         long startOffset,
@@ -31,7 +31,6 @@ public record LogEnds(
                 startOffset, endOffset, durableEndOffset, lastEpoch, durableStartOffset, saved);
     }
 
-    /** Whether there is no record that could go. */
     boolean isEmpty() {
         return startOffset == endOffset;
     }

@@ -2,7 +2,7 @@ package io.kq.broker.partition.core.follower;
 
 import io.kq.broker.partition.core.follower.FollowerState.Phase;
 
-/** The rule by which a follower limits what consumers may read from it (rule 42, R19). */
+/** Limits what consumers may read from a follower (rule 42, R19). */
 @FunctionalInterface
 public interface ReadableEnd {
 

@@ -1,13 +1,13 @@
 package io.kq.broker.partition.core.follower;
 
-/** The rule by which a follower believes what a leader says (rule 9, R11). */
+/** Decides whether a leader's message is current, or must be ignored (rule 9, R11). */
 @FunctionalInterface
 public interface ResponseCheck {
 
-    /** Whether the words of {@code generation} and {@code leaderEpoch} are for the follower now. */
+    /** Whether the follower accepts a message with this generation and leader epoch. */
     boolean accepts(FollowerState state, long generation, int leaderEpoch);
 
-    /** They belong to the present subscription, and to the leader that the image shows. */
+    /** The message must belong to the current subscription and the current leader epoch. */
     ResponseCheck STRICT =
             (state, generation, leaderEpoch) ->
                     state.isSubscribed()

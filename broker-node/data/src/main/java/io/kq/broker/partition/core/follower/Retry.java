@@ -1,24 +1,24 @@
 package io.kq.broker.partition.core.follower;
 
 /**
- * When to subscribe again to a leader that refused or was lost.
+ * The exponential backoff after a subscription was rejected or lost.
  *
- * @param pauses so far, as far as they count
- * @param atNanos end of the newest one
+ * @param pauses the number of backoffs so far, capped once the maximum delay is reached
+ * @param atNanos the end of the latest backoff
  */
 public record Retry(int pauses, long atNanos) {
 
     static final Retry NONE = new Retry(0, 0);
 
-    /** The first pause is the longest halved so many times. */
-    private static final int SHORTER = 4;
+    /** The first backoff is the maximum, halved this many times. */
+    private static final int DOUBLINGS_MAX = 4;
 
     /**
-     * The next pause is twice as long as the one before. A new leader often hears of its election a
-     * moment after its followers did, and nothing is committed until they ask again.
+     * Doubles the backoff. It starts short because a new leader often learns of its election just
+     * after its followers, and commits nothing until they subscribe again.
      */
-    Retry after(long nowNanos, long longestNanos) {
-        long pause = longestNanos >> (SHORTER - pauses);
-        return new Retry(Math.min(pauses + 1, SHORTER), nowNanos + pause);
+    Retry after(long nowNanos, long maxBackoffNanos) {
+        long pause = maxBackoffNanos >> (DOUBLINGS_MAX - pauses);
+        return new Retry(Math.min(pauses + 1, DOUBLINGS_MAX), nowNanos + pause);
     }
 }

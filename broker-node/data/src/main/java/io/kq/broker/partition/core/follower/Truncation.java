@@ -2,18 +2,18 @@ package io.kq.broker.partition.core.follower;
 
 import io.kq.broker.partition.core.follower.FollowerInput.Diverged;
 
-/** The rule by which a follower finds where to cut its log (rule 6). */
+/** Computes the offset to which a follower truncates a diverging log (rule 6). */
 @FunctionalInterface
 public interface Truncation {
 
-    /** Where to cut. */
+    /** The log end offset after the truncation. */
     long point(Diverged diverged, FollowerState state);
 
     /**
-     * The lesser of where the epoch ends in the leader's log and where the largest epoch not above
-     * it ends in the own one (KIP-101, KIP-279); never the high watermark. A leader that has no
-     * such epoch says where its log starts: what is before that it cannot compare, and does not
-     * need.
+     * The lesser of the epoch's end in the leader's log, and the end of the largest epoch not above
+     * it in the follower's (KIP-101, KIP-279). It is never based on the high watermark, which may
+     * lag behind committed records. A leader without such an epoch sends its log start, before
+     * which nothing can be compared or is needed.
      */
     Truncation BY_EPOCH =
             (diverged, state) ->

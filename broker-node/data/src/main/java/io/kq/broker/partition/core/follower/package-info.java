@@ -1,9 +1,11 @@
 /**
- * What a partition's follower decides, as pure values: {@code step(state, input, now) -> (state,
- * effects)}: what to subscribe to, what to cut, what to take, what to acknowledge. Entry type:
- * {@link io.kq.broker.partition.core.follower.FollowerCore}. Numbers in comments are those of the
- * rules in docs/internals/replication.md. No thread, lock, clock, chance or I/O: the shell steps it
- * under the partition's lock, a simulator steps it by hand. May call {@code protocol.history} and
+ * The follower's state machine, as a pure function: {@code step(state, input, now) -> (state,
+ * effects)}. It decides what to subscribe to, truncate, append and acknowledge. Entry point: {@link
+ * io.kq.broker.partition.core.follower.FollowerCore}. Rule numbers refer to
+ * docs/internals/replication.md.
+ *
+ * <p>It uses no threads, locks, clocks, randomness or I/O, so {@code partition.follower} runs it
+ * under the replica's lock and simulations run the same code. May call {@code protocol.history} and
  * {@code Invariant}.
  */
 @NullMarked

@@ -100,7 +100,7 @@ class FollowerCoreTest {
 
     /** Rule 1 (M9). */
     @Test
-    void anOlderLeaderIsLateNews() {
+    void ignoresAnOlderLeaderEpoch() {
         follow();
         step(new LeaderChanged(new FollowedLeader(3, EPOCH - 1, History.FIRST)));
         assertThat(effects).isEmpty();
@@ -108,7 +108,7 @@ class FollowerCoreTest {
     }
 
     @Test
-    void goesOverToTheNextLeaderAtOnce() {
+    void switchesToTheNextLeaderImmediately() {
         isFollowing(50);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, History.FIRST)));
         assertThat(effects)
@@ -117,7 +117,7 @@ class FollowerCoreTest {
     }
 
     @Test
-    void rests() {
+    void unsubscribesAndIdlesWithoutALeader() {
         isFollowing(50);
         step(
                 new LeaderChanged(
@@ -126,16 +126,16 @@ class FollowerCoreTest {
         assertThat(state.phase()).isEqualTo(Phase.IDLE);
     }
 
-    /** Rule 13: it acknowledges what it has only once the leader has taken its log for its own. */
+    /** Rule 13: it acknowledges only after the leader has accepted its log. */
     @Test
-    void acknowledgesWhenTheLeaderHasTakenTheSubscription() {
+    void acknowledgesOnceTheLeaderAcceptsTheSubscription() {
         isFollowing(50);
         assertThat(effects).containsExactly(acknowledged(100));
         assertThat(state.highWatermark()).isEqualTo(50);
     }
 
     @Test
-    void takesWhatFollowsItsEndAndAcknowledgesIt() {
+    void appendsAndAcknowledgesBatchesAtItsLogEnd() {
         isFollowing(50);
         push(100, 60);
         assertThat(effects).containsExactly(new Take());
@@ -152,7 +152,7 @@ class FollowerCoreTest {
 
     /** Rule 9 (R11). */
     @Test
-    void takesNothingOfAnotherEpochOrGeneration() {
+    void ignoresPushesOfAnotherEpochOrGeneration() {
         isFollowing(50);
         step(new Pushed(state.generation(), EPOCH - 1, 100, 100, 20));
         assertThat(effects).isEmpty();
@@ -167,7 +167,7 @@ class FollowerCoreTest {
         assertThat(effects).isEmpty();
     }
 
-    /** Rule 9: what it has is not taken twice. */
+    /** Rule 9: no batch is appended twice. */
     @Test
     void aRepeatedPushIsIgnored() {
         isFollowing(50);
@@ -187,7 +187,7 @@ class FollowerCoreTest {
         assertThat(effects).containsExactly(new Subscribe(LEADER, 2, EPOCH, 100, 5));
     }
 
-    /** Rule 9 (S1): damaged bytes are not taken, and asked for again. */
+    /** Rule 9 (S1): a corrupt batch is not appended, and is requested again. */
     @Test
     void aDamagedPushEndsTheSubscription() {
         isFollowing(50);
@@ -197,7 +197,7 @@ class FollowerCoreTest {
 
     /** Rule 6 (KIP-101). */
     @Test
-    void cutsWhereTheLeadersEpochEnds() {
+    void truncatesToTheLeadersEpochEnd() {
         follow();
         diverge(5, 90, 5, 100);
         assertThat(effects).containsExactly(new Cut(90));
@@ -207,7 +207,7 @@ class FollowerCoreTest {
 
     /** Rule 6 (KIP-279): its own epoch ends earlier than the leader's. */
     @Test
-    void cutsWhereItsOwnEpochEnds() {
+    void truncatesToItsOwnEpochEnd() {
         follow();
         diverge(4, 90, 3, 70);
         assertThat(effects).containsExactly(new Cut(70));
@@ -215,7 +215,7 @@ class FollowerCoreTest {
 
     /** Rule 6: never to the high watermark. */
     @Test
-    void doesNotCutToTheHighWatermark() {
+    void doesNotTruncateToTheHighWatermark() {
         isFollowing(50);
         step(new SubscriptionLost(1));
         now = PAUSE;
@@ -224,9 +224,9 @@ class FollowerCoreTest {
         assertThat(effects).containsExactly(new Cut(80));
     }
 
-    /** Rule 6: what is before the leader's log start cannot be compared and is not cut. */
+    /** Rule 6: what is before the leader's log start cannot be compared and is not truncated. */
     @Test
-    void cutsToTheLogStartOfALeaderThatHasNoOlderEpoch() {
+    void truncatesToTheLogStartOfALeaderWithoutAnOlderEpoch() {
         isFollowing(60);
         step(new SubscriptionLost(1));
         now = PAUSE;
@@ -237,7 +237,7 @@ class FollowerCoreTest {
 
     /** Rule 7 (R14). */
     @Test
-    void haltsRatherThanCutBelowItsHighWatermark() {
+    void haltsInsteadOfTruncatingBelowItsHighWatermark() {
         isFollowing(50);
         step(new SubscriptionLost(1));
         now = PAUSE;
@@ -250,9 +250,9 @@ class FollowerCoreTest {
         assertThat(effects).isEmpty();
     }
 
-    /** Rules 5 and 7: of an empty log no committed record can go. */
+    /** Rules 5 and 7: an empty log has no committed record to lose. */
     @Test
-    void anEmptyLogBeginsAnewBelowItsHighWatermark() {
+    void emptyLogMayRestartBelowItsHighWatermark() {
         state = FollowerState.of(new LogEnds(60, 60, 60, -1), false, 0, 60, -1);
         follow();
         diverge(-1, 20, -1, 60);
@@ -264,14 +264,14 @@ class FollowerCoreTest {
     /** Rule 7: the next leader may have what this one lacks. */
     @Test
     void aNewEpochGivesAHaltedReplicaAnotherChance() {
-        haltsRatherThanCutBelowItsHighWatermark();
+        haltsInsteadOfTruncatingBelowItsHighWatermark();
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, History.FIRST)));
         assertThat(effects).containsExactly(new Subscribe(5, 3, EPOCH + 1, 100, 5));
     }
 
     /** Rule 7's exception. */
     @Test
-    void cutsBelowItsHighWatermarkAfterAnUncleanElection() {
+    void truncatesBelowItsHighWatermarkAfterAnUncleanElection() {
         isFollowing(50);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 2, new History(EPOCH + 1))));
         step(new Diverged(2, EPOCH + 2, 4, 49, 4, 60));
@@ -282,15 +282,15 @@ class FollowerCoreTest {
 
     /** Rule 7's exception holds until the new leader has said what is committed. */
     @Test
-    void cutsStepByStepAfterAnUncleanElection() {
-        cutsBelowItsHighWatermarkAfterAnUncleanElection();
+    void truncatesInStepsAfterAnUncleanElection() {
+        truncatesBelowItsHighWatermarkAfterAnUncleanElection();
         step(new Diverged(3, EPOCH + 2, 3, 45, 3, 49));
         assertThat(effects).containsExactly(new Cut(45));
     }
 
-    /** Rule 7: an unclean election of before says nothing about what was committed since. */
+    /** Rule 7: an earlier unclean election does not void records that were committed since. */
     @Test
-    void anOlderUncleanElectionIsNoExcuse() {
+    void haltsIfTheUncleanElectionPredatesItsHighWatermark() {
         step(new LeaderChanged(new FollowedLeader(LEADER, EPOCH, new History(EPOCH))));
         push(Pushed.NO_DATA, 50);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, new History(EPOCH))));
@@ -308,7 +308,7 @@ class FollowerCoreTest {
 
     /** Rule 8. */
     @Test
-    void beginsAnewWhereTheLeadersLogStartsBehindItsOwnEnd() {
+    void restartsIfTheLeadersLogStartsAfterItsLogEnd() {
         follow();
         step(new Pushed(1, EPOCH, 150, 160, 150));
         assertThat(effects).containsExactly(new Unsubscribe(LEADER, 1), new Restart(150, EPOCH));
@@ -319,7 +319,7 @@ class FollowerCoreTest {
 
     /** Rule 10. */
     @Test
-    void knowsTheHighWatermarkAsFarAsItHasTheLog() {
+    void capsTheHighWatermarkAtItsLogEnd() {
         isFollowing(500);
         assertThat(state.highWatermark()).isEqualTo(100);
         push(100, 500);
@@ -329,9 +329,9 @@ class FollowerCoreTest {
         assertThat(state.highWatermark()).isEqualTo(130);
     }
 
-    /** Rule 10: what the leader before told says nothing about what this one pushes. */
+    /** Rule 10: the previous leader's high watermark does not cover this leader's records. */
     @Test
-    void whatAnotherLeaderToldOfWhatItDoesNotHaveIsForgotten() {
+    void discardsThePreviousLeadersHighWatermarkAboveItsLogEnd() {
         isFollowing(500);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, History.FIRST)));
         step(new Pushed(2, EPOCH + 1, 100, 90, 20));
@@ -339,9 +339,12 @@ class FollowerCoreTest {
         assertThat(state.highWatermark()).isEqualTo(100);
     }
 
-    /** Rule 10: else it would show, as the next leader, what others may not have on their disks. */
+    /**
+     * Rule 10: as the next leader it would otherwise expose records that others may not have
+     * synced.
+     */
     @Test
-    void whatWasToldBeforeAnUncleanElectionIsForgotten() {
+    void discardsAHighWatermarkFromBeforeAnUncleanElection() {
         isFollowing(90);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 2, new History(EPOCH + 1))));
         assertThat(state.highWatermark()).isEqualTo(90);
@@ -354,7 +357,7 @@ class FollowerCoreTest {
 
     /** Rule 10: what is deleted stays behind the high watermark. */
     @Test
-    void whatWasToldBeforeAnUncleanElectionHoldsForWhatIsDeleted() {
+    void highWatermarkFallsNoLowerThanTheLogStartAfterAnUncleanElection() {
         isFollowing(90);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 2, new History(EPOCH + 1))));
         step(new Pushed(2, EPOCH + 2, Pushed.NO_DATA, 10, 0));
@@ -372,9 +375,9 @@ class FollowerCoreTest {
         assertThat(state.log().startOffset()).isEqualTo(50);
     }
 
-    /** Rule 4: refused or lost, it asks again after a pause. */
+    /** Rule 4: after a rejected or lost subscription, it retries with a backoff. */
     @Test
-    void subscribesAgainAfterAPause() {
+    void resubscribesAfterABackoff() {
         isFollowing(50);
         step(new SubscriptionLost(0));
         assertThat(effects).isEmpty();
@@ -387,9 +390,9 @@ class FollowerCoreTest {
         assertThat(effects).containsExactly(new Subscribe(LEADER, 2, EPOCH, 100, 5));
     }
 
-    /** Rule 4: a new leader hears of its election soon, one that is gone does not. */
+    /** Rule 4: a new leader soon learns of its election, but a failed one never responds. */
     @Test
-    void pausesLongerEachTimeUntilThereIsAnotherLeader() {
+    void backoffGrowsUntilTheLeaderChanges() {
         follow();
         for (long pause : List.of(10, 20, 40, 80, 160, 160)) {
             long end = now + pause;
@@ -420,7 +423,7 @@ class FollowerCoreTest {
 
     /** Rule 17. */
     @Test
-    void saysThatItsDiskFailedAndComesBackWhenItIsWell() {
+    void reportsAFailedDiskAndResubscribesWhenItRecovers() {
         isFollowing(50);
         step(new StorageHealth(true));
         assertThat(effects)
@@ -446,9 +449,9 @@ class FollowerCoreTest {
         assertThat(state.phase()).isEqualTo(Phase.IDLE);
     }
 
-    /** The log is one thread's while it is cut. */
+    /** Nothing else may use the log during a truncation. */
     @Test
-    void aLeaderThatComesWhileTheLogIsCutIsSubscribedToAfterwards() {
+    void subscribesToANewLeaderOnlyAfterTheTruncation() {
         follow();
         diverge(5, 90, 5, 100);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, History.FIRST)));
