@@ -4,9 +4,9 @@ import io.kq.metadata.image.PartitionImage;
 
 /** What a replica does whose log is damaged or whose directory is offline (rule 38). */
 public enum FailedRole {
-    /** It is elected, and proposes the other members of the ISR. */
+    /** It is the leader, and proposes an ISR of the other members. */
     HAND_OVER,
-    /** The leader counts on it, and is told that its disk has failed. */
+    /** It is in the ISR or ELR, and reports its failed disk to the leader. */
     REPORT_FAILURE,
     /** Nobody leads, so it may be the last copy: it stays untouched. */
     KEEP,

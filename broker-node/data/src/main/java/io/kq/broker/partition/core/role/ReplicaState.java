@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica carries from one role to the next within a process.
+ * The immutable state that a replica keeps across role changes within one process.
  *
- * @param memory as of the last checkpoint; until the first one, what the previous process saved
- * @param watermark what the last role knew. The next one does not start below it
- * @param generation of its last subscription as a follower
- * @param restored whether {@code watermark} has been taken from {@code memory}
+ * @param memory its entry in the last checkpoint, initially the one that the previous process saved
+ * @param watermark the high watermark of its last role, from which the next role starts
+ * @param generation the generation of its last subscription as a follower
+ * @param restored whether {@code watermark} has been initialized from {@code memory}
  * @param markTriedIn the last leader epoch for which it tried to save a leader's mark, or -1
  */
 public record ReplicaState(
@@ -55,18 +55,17 @@ public record ReplicaState(
         return new ReplicaState(ReplicaMemory.NONE, KnownWatermark.NONE, generation, restored, -1);
     }
 
-    /** With what it knows as a follower. */
+    /** Takes over a follower's high watermark and generation. */
     public ReplicaState following(FollowerState follower) {
         KnownWatermark known = follower.watermark();
         if (follower.log().mark().startInferred() && known.offset() > watermark.offset()) {
-            // No leader has told it that: it is the log start, which may be above what is
-            // committed.
+            // No leader sent this offset. It is the inferred log start, which may be uncommitted.
             known = watermark;
         }
         return new ReplicaState(memory, known, follower.generation(), restored, markTriedIn);
     }
 
-    /** With what it knows as a leader. */
+    /** Takes over a leader's high watermark. */
     public ReplicaState leading(int leaderEpoch, long highWatermark) {
         KnownWatermark known = new KnownWatermark(highWatermark, leaderEpoch, 0);
         return new ReplicaState(memory, known, generation, restored, markTriedIn);
@@ -77,13 +76,13 @@ public record ReplicaState(
         return new ReplicaState(memory, watermark, generation, restored, leaderEpoch);
     }
 
-    /** The state from which it follows. */
+    /** The initial state of its follower role. */
     public FollowerState asFollower(LogEnds log, boolean fsync) {
         long highWatermark = Math.max(watermark.offset(), log.startOffset());
         return FollowerState.of(log, fsync, generation, highWatermark, watermark.epoch());
     }
 
-    /** The state from which it leads (rule 15). */
+    /** The initial state of its leader role, with the high watermark that it knows (rule 15). */
     public LeaderState asLeader(
             LeaderTerm term, LogEnds log, History history, IsrView isr, long nowNanos) {
         return LeaderState.elected(
@@ -99,14 +98,14 @@ public record ReplicaState(
         return memory.knowing(watermark);
     }
 
-    /** With its memory brought up to date for a checkpoint (rule 40). */
+    /** Updates {@link #memory} with the high watermark and outages, for a checkpoint (rule 40). */
     public ReplicaState checkpointed(
             int nodeId, long logEndOffset, PartitionImage partition, MetadataImage image) {
         ReplicaMemory current = remembered().seeing(nodeId, logEndOffset, partition, image);
         return new ReplicaState(current, watermark, generation, restored, markTriedIn);
     }
 
-    /** What it tells the controller about a readable log (rule 24). */
+    /** Its report to the controller on a readable log (rule 24). */
     public ReplicaReport report(LogEnds log, List<EpochStart> epochs) {
         return new ReplicaReport(
                 true,
@@ -118,7 +117,7 @@ public record ReplicaState(
                 Optional.of(log.mark()));
     }
 
-    /** What it tells the controller about a log that cannot be read. */
+    /** Its report to the controller on a log that cannot be read. */
     public ReplicaReport reportUnreadable() {
         return ReplicaReport.unreadable(remembered().knowledge(-1));
     }

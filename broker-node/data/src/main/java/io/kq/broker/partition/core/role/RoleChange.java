@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The next step of a replica with an open log towards the role that the image gives it. The shell
- * takes the step and asks again, until the answer is {@link #FOLLOW}, {@link #WAIT} or {@link
- * #KEEP_LEADING}. It also asks when work on the replica's files has ended.
+ * The next step of a replica with an open log towards the role that the image gives it. The caller
+ * executes the step and calls {@link #next} again, until the result is {@link #FOLLOW}, {@link
+ * #WAIT} or {@link #KEEP_LEADING}. It also calls it whenever the replica's file work finishes.
  */
 public enum RoleChange {
-    /** End the leader epoch that it leads in. */
+    /** Resign as leader. */
     RESIGN,
     /** Follow the {@link #leaderToFollow leader}, which may be nobody. */
     FOLLOW,
     /** Tell the follower that it follows nobody, and drop it unless it is changing its log. */
     STOP_FOLLOWING,
-    /** Its files are being changed. */
+    /** Wait for file work to finish. */
     WAIT,
     /** Restart the log at the end of the remote tier, unless it continues the tier (rule 50). */
     ALIGN_WITH_TIER,
@@ -33,7 +33,7 @@ public enum RoleChange {
     ANNOUNCE_LATE_COMMIT,
     /** Begin to lead. */
     LEAD,
-    /** Pass the ISR to the leader that it is already. */
+    /** Remain the leader, and apply the current ISR. */
     KEEP_LEADING;
 
     /**
@@ -131,7 +131,10 @@ public enum RoleChange {
                 && commitsLate(partition, state, log);
     }
 
-    /** A leader that has missed an epoch may commit records that its leader had replaced. */
+    /**
+     * Whether this leader may commit old records at offsets where the leader of an epoch that it
+     * missed wrote others (a <em>late commit</em>, rule 46).
+     */
     private static boolean commitsLate(PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());

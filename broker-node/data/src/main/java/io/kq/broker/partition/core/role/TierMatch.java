@@ -4,7 +4,7 @@ import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.protocol.tier.TierPointer;
 import java.util.function.LongSupplier;
 
-/** The rule by which an elected replica knows that its log continues the remote tier (rule 50). */
+/** Decides whether an elected replica's log continues the remote tier (rule 50). */
 public final class TierMatch {
 
     private TierMatch() {}
