@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a replica remembers across restarts (rule 40). It may be older than the log, which is safe,
- * or newer, which shows that the log has lost records.
+ * A replica's entry in the replication checkpoint: its high watermark, and the outages of other
+ * replicas (rule 40). It may be older than the log, which is safe, or newer, which shows that the
+ * log has lost records.
  *
- * @param watermarkEpoch leader epoch in which {@code highWatermark} was learned, -1 if never
+ * @param watermarkEpoch the leader epoch in which {@code highWatermark} was learned, or -1
  * @param absences the other replicas that this one saw go down while it was in sync
  */
 public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence> absences) {
@@ -29,8 +30,8 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
     /**
      * Another replica's outage.
      *
-     * @param logEndOffset of this replica when it saw the outage. Everything committed until then
-     *     lies below it, so while this log reaches that far the absent one has nothing to add
+     * @param logEndOffset this replica's log end when it saw the outage. Everything committed until
+     *     then lies below it, so while this log reaches that far the absent one has nothing to add
      */
     public record Absence(Outage outage, long logEndOffset) {}
 
@@ -44,7 +45,10 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
                 : KnownWatermark.NONE;
     }
 
-    /** A remembered high watermark above the log end stays until a later leader has told one. */
+    /**
+     * Takes the newer of the two high watermarks. A saved one above the log end is evidence of lost
+     * records, and stays until a later leader has sent one.
+     */
     public ReplicaMemory knowing(KnownWatermark current) {
         boolean newer =
                 current.epoch() > watermarkEpoch
@@ -75,7 +79,9 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
                 : new ReplicaMemory(highWatermark, watermarkEpoch, ongoing);
     }
 
-    /** What the replica can vouch for with a log that ends at {@code logEndOffset}. */
+    /**
+     * What it reports for an election. An outage counts only if the log still reaches its offset.
+     */
     public Knowledge knowledge(long logEndOffset) {
         return new Knowledge(
                 highWatermark,
