@@ -6,52 +6,52 @@ import java.util.Iterator;
 import java.util.Queue;
 
 /**
- * Appends of one leader epoch whose askers wait, in log order: one line for those that wait for the
- * leader's own copy, one for those that wait for all in-sync replicas. A retry of an older batch
- * stands at the end of its line all the same, so that answers keep the order of the requests.
- * Guarded by the partition's lock.
+ * The appends of one leader epoch that wait for their acknowledgement, like Kafka's produce
+ * purgatory. There is one queue for acks=1 and one for acks=all, each in log order. A retry of an
+ * older batch still joins at the tail, so that responses keep the order of the requests. Guarded by
+ * the partition lock.
  */
 public final class AckQueue {
 
-    private final ArrayDeque<WaitingAck> leader = new ArrayDeque<>();
-    private final ArrayDeque<WaitingAck> committed = new ArrayDeque<>();
+    private final ArrayDeque<WaitingAck> leaderAcks = new ArrayDeque<>();
+    private final ArrayDeque<WaitingAck> allAcks = new ArrayDeque<>();
 
     public void add(Acks acks, WaitingAck waiting) {
-        (acks == Acks.LEADER ? leader : committed).add(waiting);
+        (acks == Acks.LEADER ? leaderAcks : allAcks).add(waiting);
     }
 
     public boolean isEmpty() {
-        return leader.isEmpty() && committed.isEmpty();
+        return leaderAcks.isEmpty() && allAcks.isEmpty();
     }
 
-    /** Moves those that the leader's own copy satisfies. */
+    /** Dequeues the acks=1 appends that end at or below {@code endOffset}. */
     public void releaseLeaderAcks(long endOffset, Collection<WaitingAck> into) {
-        release(leader, endOffset, into);
+        release(leaderAcks, endOffset, into);
     }
 
-    /** Moves those that the high watermark satisfies. */
+    /** Dequeues the acks=all appends that end at or below the high watermark. */
     public void releaseCommitted(long highWatermark, Collection<WaitingAck> into) {
-        release(committed, highWatermark, into);
+        release(allAcks, highWatermark, into);
     }
 
     private static void release(
-            Queue<WaitingAck> line, long endOffset, Collection<WaitingAck> into) {
-        for (WaitingAck first = line.peek();
+            Queue<WaitingAck> queue, long endOffset, Collection<WaitingAck> into) {
+        for (WaitingAck first = queue.peek();
                 first != null && first.endOffset() <= endOffset;
-                first = line.peek()) {
-            into.add(line.remove());
+                first = queue.peek()) {
+            into.add(queue.remove());
         }
     }
 
-    /** Moves those whose time is over. */
+    /** Dequeues the appends that have timed out. */
     public void releaseExpired(long nowNanos, Collection<WaitingAck> into) {
-        releaseExpired(leader, nowNanos, into);
-        releaseExpired(committed, nowNanos, into);
+        releaseExpired(leaderAcks, nowNanos, into);
+        releaseExpired(allAcks, nowNanos, into);
     }
 
     private static void releaseExpired(
-            Queue<WaitingAck> line, long nowNanos, Collection<WaitingAck> into) {
-        for (Iterator<WaitingAck> i = line.iterator(); i.hasNext(); ) {
+            Queue<WaitingAck> queue, long nowNanos, Collection<WaitingAck> into) {
+        for (Iterator<WaitingAck> i = queue.iterator(); i.hasNext(); ) {
             WaitingAck waiting = i.next();
             if (waiting.deadlineNanos() - nowNanos <= 0) {
                 into.add(waiting);
@@ -61,21 +61,21 @@ public final class AckQueue {
     }
 
     public void releaseAll(Collection<WaitingAck> into) {
-        into.addAll(leader);
-        into.addAll(committed);
-        leader.clear();
-        committed.clear();
+        into.addAll(leaderAcks);
+        into.addAll(allAcks);
+        leaderAcks.clear();
+        allAcks.clear();
     }
 
     /** The nearest deadline; meaningless when empty. */
     public long nearestDeadlineNanos() {
         long nearest = Long.MAX_VALUE;
         boolean any = false;
-        for (WaitingAck waiting : leader) {
+        for (WaitingAck waiting : leaderAcks) {
             nearest = any ? earlier(nearest, waiting.deadlineNanos()) : waiting.deadlineNanos();
             any = true;
         }
-        for (WaitingAck waiting : committed) {
+        for (WaitingAck waiting : allAcks) {
             nearest = any ? earlier(nearest, waiting.deadlineNanos()) : waiting.deadlineNanos();
             any = true;
         }

@@ -1,6 +1,6 @@
 package io.kq.broker.partition.ack;
 
-/** When a write is answered. */
+/** When a write is acknowledged: Kafka's acks=0, acks=1 and acks=all. */
 public enum Acks {
     /** Never. */
     NONE,

@@ -7,13 +7,13 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With {@code flush=fsync}: asks the log for its end to become durable, one question at a time.
- * What is appended while one is out is asked for by the next: one fsync serves all who came
- * meanwhile, without a timer. Any thread, not under the partition's lock.
+ * Group commit for {@code flush=fsync}. It keeps at most one sync request to the log in flight, and
+ * the next request covers everything that was appended meanwhile, so no timer is needed. Any thread
+ * may call it, but not under the partition lock.
  */
 public final class DurabilityWatch {
 
-    /** Told of answers, on the log's flusher thread or on the asking one. */
+    /** Receives the results, on the log's flusher thread or on the caller's thread. */
     public interface Listener {
         void onDurable(long endOffset);
 
@@ -23,16 +23,16 @@ public final class DurabilityWatch {
     private final PartitionLog log;
     private final Listener listener;
     private final BooleanSupplier fsync;
-    private final AtomicBoolean asked = new AtomicBoolean();
+    private final AtomicBoolean syncInFlight = new AtomicBoolean();
 
-    /** {@code fsync}: whether it is so now. If not, nothing is asked. */
+    /** No sync is requested while {@code fsync} returns false. */
     public DurabilityWatch(PartitionLog log, BooleanSupplier fsync, Listener listener) {
         this.log = log;
         this.fsync = fsync;
         this.listener = listener;
     }
 
-    /** Something was appended. */
+    /** Requests a sync up to the log end, unless one is in flight. */
     public void onAppended() {
         if (!fsync.getAsBoolean()) {
             return;
@@ -40,23 +40,23 @@ public final class DurabilityWatch {
         long end = log.logEndOffset();
         long durable = log.durableEndOffset();
         if (durable >= end) {
-            // A checkpoint or the next segment was quicker: nobody else would tell.
+            // A checkpoint or a segment roll has synced it already, and reports to no listener.
             listener.onDurable(durable);
-        } else if (asked.compareAndSet(false, true)) {
+        } else if (syncInFlight.compareAndSet(false, true)) {
             CompletableFuture<?> unused =
-                    log.whenDurable(end).whenComplete((done, failure) -> onAnswer(failure));
+                    log.whenDurable(end).whenComplete((done, failure) -> onSynced(failure));
         }
     }
 
-    private void onAnswer(@Nullable Throwable failure) {
-        asked.set(false);
+    private void onSynced(@Nullable Throwable failure) {
+        syncInFlight.set(false);
         if (failure != null) {
             listener.onFailed(failure);
             return;
         }
-        long told = log.durableEndOffset();
-        listener.onDurable(told);
-        if (told < log.logEndOffset()) {
+        long durableEnd = log.durableEndOffset();
+        listener.onDurable(durableEnd);
+        if (durableEnd < log.logEndOffset()) {
             onAppended();
         }
     }

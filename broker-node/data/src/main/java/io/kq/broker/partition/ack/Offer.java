@@ -9,9 +9,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A producer's batch as it is put before its leader.
+ * A request to append one batch to a partition's leader.
  *
- * @param batch valid as long as the request that brought it
+ * @param batch valid only as long as the request that carried it
+ * @param wanted the required acks
  * @param timeoutNanos how long {@code listener} may wait for its acknowledgement
  * @param listener null if nobody waits ({@link Acks#NONE})
  * @param needsMinIsr whether it is rejected below {@code min.insync.replicas}
@@ -29,7 +30,10 @@ public record Offer(
         this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);
     }
 
-    /** Appends the first of some {@linkplain #isLike like} offers, and those that join it. */
+    /**
+     * Appends the first of these {@linkplain #isLike alike} offers, and those that fit in the same
+     * write.
+     */
     public static List<AppendOutcome> append(
             List<Offer> offers, PartitionLog log, int leaderEpoch, long nowMillis) {
         AppendOrigin origin = offers.get(0).origin;
@@ -46,12 +50,12 @@ public record Offer(
         return batches;
     }
 
-    /** The same offer of these bytes, on this authority. */
-    public Offer with(BatchBytes bytes, AppendOrigin authority) {
-        return new Offer(bytes, wanted, timeoutNanos, listener, needsMinIsr, authority);
+    /** A copy with other bytes and another origin. */
+    public Offer with(BatchBytes bytes, AppendOrigin newOrigin) {
+        return new Offer(bytes, wanted, timeoutNanos, listener, needsMinIsr, newOrigin);
     }
 
-    /** Whether it asks for the same as {@code other}. */
+    /** Whether both have the same options and origin, so that they can be appended together. */
     public boolean isLike(Offer other) {
         return wanted == other.wanted
                 && timeoutNanos == other.timeoutNanos
@@ -59,10 +63,10 @@ public record Offer(
                 && origin.equals(other.origin);
     }
 
-    /** It was taken: whoever waits for it stands in {@code queue}. */
-    public void waitIn(AckQueue queue, AppendOutcome done, long deadlineNanos) {
+    /** Enqueues the listener, if there is one, after the batch was appended. */
+    public void waitIn(AckQueue queue, AppendOutcome outcome, long deadlineNanos) {
         if (listener != null) {
-            queue.add(wanted, new WaitingAck(done, deadlineNanos, listener));
+            queue.add(wanted, new WaitingAck(outcome, deadlineNanos, listener));
         }
     }
 }

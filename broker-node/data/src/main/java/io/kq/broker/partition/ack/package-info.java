@@ -1,8 +1,8 @@
 /**
- * Who waits for what: the askers of appends for their acknowledgements, in order and with
- * deadlines, and partitions with {@code flush=fsync} for their disk. Guarded or called by a
- * partition's leader or follower; decides nothing. May call {@code log}, {@code protocol}, {@code
- * runtime}.
+ * Tracks the appends that wait for an acknowledgement, in order and with deadlines, and requests
+ * the syncs of partitions with {@code flush=fsync}. A partition's leader or follower calls and
+ * guards these classes, which make no replication decisions. May call {@code log}, {@code protocol}
+ * and {@code runtime}.
  */
 @NullMarked
 package io.kq.broker.partition.ack;
