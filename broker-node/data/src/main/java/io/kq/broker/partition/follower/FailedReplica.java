@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A replica whose log cannot be opened: all that it has to say to its leader is that it should not
- * count on it (rule 17). Subscribes like one with an empty log, so that its word is heard; takes
- * nothing. Any thread.
+ * Acts for a replica whose log is unusable, only to tell the leader to remove it from the ISR (rule
+ * 17). The leader ignores acknowledgements without a subscription, so it subscribes as if its log
+ * were empty, reports a failed disk at the first push, and appends nothing. Thread-safe.
  */
 public final class FailedReplica implements Follower {
 
@@ -31,7 +31,6 @@ public final class FailedReplica implements Follower {
     /** Guarded by this. */
     private long generation;
 
-    /** Follows nobody yet. */
     public FailedReplica(
             TopicPartition partition, TopicIdPartition id, LeaderLinks leaders, EventLoop timers) {
         this.partition = partition;
@@ -50,47 +49,47 @@ public final class FailedReplica implements Follower {
         return id;
     }
 
-    /** The image shows this leader, which has not heard of the failure. */
-    public void report(FollowedLeader to) {
-        Subscribe asked;
+    /** Starts to report the failure to this leader, unless it is the current one. */
+    public void report(FollowedLeader newLeader) {
+        Subscribe subscribe;
         synchronized (this) {
-            if (to.equals(leader)) {
+            if (newLeader.equals(leader)) {
                 return;
             }
-            leader = to;
-            if (!to.exists()) {
+            leader = newLeader;
+            if (!newLeader.exists()) {
                 return;
             }
-            asked = subscribing();
+            subscribe = nextSubscription();
         }
-        leaders.subscribe(this, asked);
+        leaders.subscribe(this, subscribe);
     }
 
-    /** Nobody needs to be told any more. */
+    /** Stops reporting. */
     public void close() {
-        Unsubscribe over;
+        Unsubscribe unsubscribe;
         synchronized (this) {
-            over = new Unsubscribe(leader.nodeId(), generation);
+            unsubscribe = new Unsubscribe(leader.nodeId(), generation);
             leader = FollowedLeader.UNKNOWN;
         }
-        leaders.unsubscribe(this, over);
+        leaders.unsubscribe(this, unsubscribe);
     }
 
-    private Subscribe subscribing() {
+    private Subscribe nextSubscription() {
         generation++;
         return new Subscribe(leader.nodeId(), generation, leader.leaderEpoch(), 0, -1);
     }
 
     @Override
     public void pushed(
-            long ofGeneration,
+            long messageGeneration,
             int leaderEpoch,
             long highWatermark,
             long logStartOffset,
             List<BatchBytes> batches) {
         Acknowledge failed;
         synchronized (this) {
-            if (ofGeneration != generation || !leader.exists()) {
+            if (messageGeneration != generation || !leader.exists()) {
                 return;
             }
             failed = new Acknowledge(leader.nodeId(), generation, leaderEpoch, 0, 0, true);
@@ -100,23 +99,23 @@ public final class FailedReplica implements Follower {
     }
 
     @Override
-    public void diverged(long ofGeneration, int leaderEpoch, int epoch, long endOffset) {
-        lost(ofGeneration);
+    public void diverged(long messageGeneration, int leaderEpoch, int epoch, long endOffset) {
+        lost(messageGeneration);
     }
 
     @Override
-    public void lost(long ofGeneration) {
-        timers.schedule(RETRY_PAUSE, () -> again(ofGeneration));
+    public void lost(long messageGeneration) {
+        timers.schedule(RETRY_PAUSE, () -> resubscribe(messageGeneration));
     }
 
-    private void again(long ofGeneration) {
-        Subscribe asked;
+    private void resubscribe(long messageGeneration) {
+        Subscribe subscribe;
         synchronized (this) {
-            if (ofGeneration != generation || !leader.exists()) {
+            if (messageGeneration != generation || !leader.exists()) {
                 return;
             }
-            asked = subscribing();
+            subscribe = nextSubscription();
         }
-        leaders.subscribe(this, asked);
+        leaders.subscribe(this, subscribe);
     }
 }

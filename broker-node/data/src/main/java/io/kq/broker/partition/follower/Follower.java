@@ -5,16 +5,18 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchBytes;
 import java.util.List;
 
-/** Who subscribes to a leader, as the stream to it sees him. Any thread. */
+/** The callbacks through which a replication stream drives a follower replica. Any thread. */
 public interface Follower {
 
     TopicPartition partition();
 
-    /** By the id of its topic: a topic made anew under the same name has another one. */
+    /**
+     * The partition by topic id, which differs for a topic that is recreated under the same name.
+     */
     TopicIdPartition id();
 
     /**
-     * The leader pushed.
+     * The leader sent its watermarks, and possibly batches.
      *
      * @param batches in order, valid during the call only
      */
@@ -25,7 +27,7 @@ public interface Follower {
             long logStartOffset,
             List<BatchBytes> batches);
 
-    /** The leader's log is another one from some point on; the subscription is over. */
+    /** The follower's log diverges from the leader's. This ends the subscription. */
     void diverged(long generation, int leaderEpoch, int epoch, long endOffset);
 
     /** The leader ended the subscription, or cannot be reached. */

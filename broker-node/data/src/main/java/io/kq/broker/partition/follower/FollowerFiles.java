@@ -5,10 +5,10 @@ import io.kq.log.producer.ProducerSnapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Work on the files of a follower's log. Any thread; never blocks. */
+/** Runs the blocking file work of one replica in order. Any thread may submit work. */
 public interface FollowerFiles {
 
-    /** Runs {@code work}, which may block, after all that was asked for before. */
+    /** Queues {@code work}, which may block, behind all earlier work. Returns at once. */
     void run(Runnable work);
 
     /**
@@ -20,7 +20,7 @@ public interface FollowerFiles {
     }
 
     /**
-     * Deletes the log and begins an empty one. Blocking, in {@link #run} only.
+     * Replaces the log with an empty one. Blocks, so it may be called only within {@link #run}.
      *
      * @throws io.kq.protocol.RejectedException DISK_FULL, STORAGE_FAULT: there may be no log now
      */

@@ -7,8 +7,9 @@ import io.kq.log.LogBreaker;
 import java.util.List;
 
 /**
- * A follower's state machine that stands still once the replica is out of service, and takes it out
- * of service if a step fails. Nothing more is acknowledged or truncated then.
+ * Wraps {@link FollowerCore} so that an exception takes the replica out of service. After that it
+ * ignores every input but the one that stops following, so nothing more is acknowledged or
+ * truncated.
  */
 record GuardedFollowerCore(FollowerCore core) {
 

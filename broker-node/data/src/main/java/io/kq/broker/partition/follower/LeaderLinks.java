@@ -5,17 +5,17 @@ import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
 
 /**
- * Ways to the leaders. Implemented over the node port. Any thread, never under a replica's lock;
- * must not block, and must not call the follower back before it returns.
+ * Sends followers' messages to their leaders, over the node port. Any thread, never under a
+ * replica's lock; must not block, and must not call the follower back before it returns.
  */
 public interface LeaderLinks {
 
     /** Answered by {@link Follower#pushed}, {@code diverged} or {@code lost}. */
-    void subscribe(Follower follower, Subscribe asked);
+    void subscribe(Follower follower, Subscribe subscribe);
 
-    /** Nothing more is wanted of it; unknown ones count as over. */
-    void unsubscribe(Follower follower, Unsubscribe over);
+    /** Cancels a subscription. An unknown one is treated as already ended. */
+    void unsubscribe(Follower follower, Unsubscribe unsubscribe);
 
-    /** Sent soon, together with others; of several for a subscription the last counts. */
-    void acknowledge(Follower follower, Acknowledge said);
+    /** Queues an acknowledgement to be sent in a batch. A subscription's latest one wins. */
+    void acknowledge(Follower follower, Acknowledge acknowledge);
 }

@@ -5,7 +5,7 @@ import io.kq.protocol.record.BatchBytes;
 import java.util.List;
 
 /**
- * Tells when a replica that copies a log has missed a tombstone, and so may keep a deleted key
+ * Detects that a replica that copies a log has missed a tombstone, and so may keep a deleted key
  * (rule 8). Only a copy from a single source is safe: that source had removed the key's values
  * first. One thread at a time.
  */
@@ -19,7 +19,7 @@ public final class MissedTombstones {
     }
 
     /**
-     * Whether the log must be emptied, and copied again. To be asked before every append.
+     * Whether the log must be emptied, and copied again. Must be called before every append.
      *
      * @param endOffset batches from here on are not looked at
      */

@@ -47,11 +47,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica that follows, over all its leaders until this node leads itself: appends what it is
- * pushed, says how far it has the log, cuts what its leader does not have. Any thread; nobody is
- * called back under the lock, which guards the log's tail and the core's state.
+ * A follower replica. Unlike Kafka's fetcher it does not poll: it subscribes, and the leader pushes
+ * batches. It appends them, acknowledges its log end, and truncates records that the leader lacks.
+ * {@link FollowerCore} makes the decisions, and this class executes their effects. An instance
+ * lasts across leader changes, until this replica itself is elected.
  *
- * <p>Invariants: it appends only what the leader of its present epoch pushes, and no batch of a
+ * <p>Any thread may call it. One lock guards appends and the state, and no callback runs under it.
+ * Truncations and other blocking changes run through {@link FollowerFiles}.
+ *
+ * <p>Invariants: it appends only what the leader of its current epoch pushes, and no batch of a
  * later epoch (R11). While it follows, {@code acknowledged end <= log end}. Its log is truncated or
  * replaced only in {@link Phase#CUTTING}, which excludes appends. A violation takes the replica out
  * of service.
@@ -76,7 +80,7 @@ public final class PartitionFollower implements Follower {
     /** Guarded by {@link #lock}. */
     private volatile FollowerState state;
 
-    /** Another one after a restart. Written under {@link #lock}, not while appends are possible. */
+    /** Replaced when the log restarts. Written under {@link #lock}, while no append is possible. */
     private volatile PartitionLog log;
 
     private volatile DurabilityWatch durability;
@@ -89,26 +93,26 @@ public final class PartitionFollower implements Follower {
     private volatile FollowerConsumers consumers = FollowerConsumers.NONE;
 
     /**
-     * Follows nobody yet.
+     * Creates a follower without a leader.
      *
-     * @param begin of {@code log} as it is
+     * @param initialState the state that matches {@code log}
      */
     public PartitionFollower(
             TopicPartition partition,
             PartitionLog log,
-            FollowerState begin,
+            FollowerState initialState,
             LeaderLinks leaders,
             FollowerFiles files,
             Clock clock,
             EventLoop timers) {
         this.partition = partition;
         this.log = log;
-        this.state = begin;
+        this.state = initialState;
         this.leaders = leaders;
         this.files = files;
         this.clock = clock;
         this.timers = timers;
-        this.durability = watch(log);
+        this.durability = durabilityWatch(log);
     }
 
     /** A log as the core sees it. */
@@ -131,7 +135,7 @@ public final class PartitionFollower implements Follower {
         return log.partition();
     }
 
-    /** What it knows now. */
+    /** The current state. Waits for an append that is in progress. */
     public FollowerState state() {
         lock.lock();
         try {
@@ -141,7 +145,7 @@ public final class PartitionFollower implements Follower {
         }
     }
 
-    /** The same after the last step. Never waits for an append. */
+    /** The state after the last step. Never waits for an append. */
     public FollowerState lastState() {
         return state;
     }
@@ -151,9 +155,9 @@ public final class PartitionFollower implements Follower {
         return CORE.readableEnd(state);
     }
 
-    /** Keeps {@code readers} up to date from now on. */
-    public void serve(FollowerConsumers readers) {
-        consumers = readers;
+    /** Registers the consumers to refresh after each step. */
+    public void serve(FollowerConsumers newConsumers) {
+        consumers = newConsumers;
     }
 
     @Override
@@ -161,12 +165,12 @@ public final class PartitionFollower implements Follower {
         return consumers.exist();
     }
 
-    /** The log as it is now; another one after the replica began anew. */
+    /** The current log. A restart of the log replaces the object. */
     public PartitionLog log() {
         return log;
     }
 
-    /** Whether its log is being changed, so that nobody else may. */
+    /** Whether it is changing its log, so that no other role may use the log yet. */
     public boolean isCutting() {
         return state().phase() == Phase.CUTTING;
     }
@@ -176,12 +180,14 @@ public final class PartitionFollower implements Follower {
         return state.phase() == Phase.HALTED;
     }
 
-    /** The image shows this leader; {@link FollowedLeader#NOBODY}: it follows nobody any more. */
+    /**
+     * Switches to the leader in the image, or stops following for {@link FollowedLeader#NOBODY}.
+     */
     public void follow(FollowedLeader leader) {
         step(new FollowerInput.LeaderChanged(leader));
     }
 
-    /** Follows nobody any more, whatever the image says: the replica goes, or the node stops. */
+    /** Stops following regardless of the image, because the replica or the node is stopping. */
     public void close() {
         FollowedLeader last = state().leader();
         follow(new FollowedLeader(FollowedLeader.NOBODY, last.leaderEpoch() + 1, last.history()));
@@ -192,15 +198,15 @@ public final class PartitionFollower implements Follower {
         step(new FollowerInput.LogStartRequired(leaderEpoch, startOffset));
     }
 
-    /** Whether only what is on the disk is acknowledged from now on. */
+    /** Applies a change of the topic's {@code flush} setting. */
     public void flushChanged(boolean fsync) {
         step(new FollowerInput.FlushChanged(fsync));
         makeDurable();
     }
 
     /**
-     * The disk may have failed or recovered, and what a cut let fail be asked of it again: nothing
-     * may be appended any more that would.
+     * Checks whether the disk has failed or recovered. Also repeats a sync request that a
+     * truncation made fail, since no further append may come to trigger one.
      */
     public void tick() {
         boolean writable = log.isWritable();
@@ -229,7 +235,7 @@ public final class PartitionFollower implements Follower {
                 if (hasMissedTombstone(batches, leaderEpoch, highWatermark)) {
                     stepLocked(new FollowerInput.MissedRemoval(logStartOffset), effects);
                 } else {
-                    takeLocked(batches, leaderEpoch, logStartOffset, effects);
+                    appendLocked(batches, leaderEpoch, logStartOffset, effects);
                 }
             }
         } finally {
@@ -238,7 +244,7 @@ public final class PartitionFollower implements Follower {
         consumers.refresh();
         for (FollowerEffect effect : effects) {
             if (effect instanceof RestartInBatch restart) {
-                restartIn(batches.get(0), restart.startOffset(), leaderEpoch);
+                restartInBatch(batches.get(0), restart.startOffset(), leaderEpoch);
             } else {
                 run(effect);
             }
@@ -265,10 +271,10 @@ public final class PartitionFollower implements Follower {
      * Batches are replicated whole. After a crash between these steps the log starts too early,
      * which keeps the replica out of the ISR until it has followed the leader's log start (R18).
      */
-    private void restartIn(BatchBytes pushed, long startOffset, int leaderEpoch) {
+    private void restartInBatch(BatchBytes pushed, long startOffset, int leaderEpoch) {
         // The pushed bytes are valid only during the call.
         BatchBytes batch = BatchBytes.of(pushed.toContiguous());
-        replace(
+        replaceLog(
                 "reset",
                 batch.header().baseOffset(),
                 restart -> {
@@ -279,7 +285,7 @@ public final class PartitionFollower implements Follower {
                 });
     }
 
-    private void takeLocked(
+    private void appendLocked(
             List<BatchBytes> batches,
             int leaderEpoch,
             long leaderLogStart,
@@ -294,26 +300,26 @@ public final class PartitionFollower implements Follower {
                     state.leader().leaderEpoch(),
                     "pushed epoch == followed epoch",
                     partition);
-            int own = PushedBatches.countOfEpoch(batches, leaderEpoch);
-            log.appendAsFollower(batches.subList(0, own), clock.epochMillis());
-            if (own > 0) {
+            int validCount = PushedBatches.countOfEpoch(batches, leaderEpoch);
+            log.appendAsFollower(batches.subList(0, validCount), clock.epochMillis());
+            if (validCount > 0) {
                 Invariant.checkOrder(
                         log.lastLeaderEpoch(),
                         leaderEpoch,
                         "appended epoch <= followed epoch",
                         partition);
             }
-            if (own < batches.size()) {
-                throw PushedBatches.ofLaterEpoch(batches.get(own), leaderEpoch);
+            if (validCount < batches.size()) {
+                throw PushedBatches.ofLaterEpoch(batches.get(validCount), leaderEpoch);
             }
-        } catch (RejectedException refused) {
+        } catch (RejectedException rejected) {
 
             LOG.warn(
                     "Could not append data from the leader partition={} reason={} message={}",
                     partition,
-                    refused.code(),
-                    refused.getMessage());
-            problem = PushedBatches.problemOf(refused.code(), leaderLogStart);
+                    rejected.code(),
+                    rejected.getMessage());
+            problem = PushedBatches.problemOf(rejected.code(), leaderLogStart);
         } catch (RuntimeException bug) {
             log.breaker().trip(bug);
         }
@@ -326,20 +332,20 @@ public final class PartitionFollower implements Follower {
         }
     }
 
-    /** Looks into its own history of epochs where the files' work runs. */
+    /** Looks up the epoch in the local log on a file thread, because that may block. */
     @Override
     public void diverged(long generation, int leaderEpoch, int epoch, long endOffset) {
         files.run(
                 () -> {
-                    EpochEnd own = log.endOffsetForEpoch(epoch);
+                    EpochEnd localEnd = log.endOffsetForEpoch(epoch);
                     step(
                             new FollowerInput.Diverged(
                                     generation,
                                     leaderEpoch,
                                     epoch,
                                     endOffset,
-                                    own.leaderEpoch(),
-                                    own.endOffset()));
+                                    localEnd.leaderEpoch(),
+                                    localEnd.endOffset()));
                 });
     }
 
@@ -394,27 +400,27 @@ public final class PartitionFollower implements Follower {
 
     private void run(FollowerEffect effect) {
         Invariant.checkNotHeld(lock, partition);
-        if (effect instanceof Acknowledge said) {
-            leaders.acknowledge(this, said);
-        } else if (effect instanceof Subscribe asked) {
-            leaders.subscribe(this, asked);
-        } else if (effect instanceof Unsubscribe over) {
-            leaders.unsubscribe(this, over);
+        if (effect instanceof Acknowledge acknowledge) {
+            leaders.acknowledge(this, acknowledge);
+        } else if (effect instanceof Subscribe subscribe) {
+            leaders.subscribe(this, subscribe);
+        } else if (effect instanceof Unsubscribe unsubscribe) {
+            leaders.unsubscribe(this, unsubscribe);
         } else if (effect instanceof WakeAt wake) {
             long delay = Math.max(0, wake.nanos() - clock.nanoTime());
             timers.schedule(Duration.ofNanos(delay), () -> step(new FollowerInput.Ticked()));
         } else if (effect instanceof Cut cut && cut.toLogStart()) {
-            replace("cut", cut.endOffset(), restart -> truncateOr(cut.endOffset(), restart));
+            replaceLog("cut", cut.endOffset(), restart -> truncateOr(cut.endOffset(), restart));
         } else if (effect instanceof Cut cut) {
-            change("cut", () -> log.truncateTo(cut.endOffset()));
+            changeLog("cut", () -> log.truncateTo(cut.endOffset()));
         } else if (effect instanceof Restart restart) {
-            restart(restart);
+            restartLog(restart);
         } else if (effect instanceof SaveMark save) {
-            change("mark", () -> log.history().save(HistoryMark.following(save.leaderEpoch())));
+            changeLog("mark", () -> log.history().save(HistoryMark.following(save.leaderEpoch())));
         } else if (effect instanceof DeleteBefore deletion) {
-            change("trim", () -> log.deleteRecords(deletion.startOffset()));
+            changeLog("trim", () -> log.deleteRecords(deletion.startOffset()));
         } else if (effect instanceof AdvanceLogStart advance) {
-            files.run(() -> advance(advance.startOffset()));
+            files.run(() -> advanceLogStart(advance.startOffset()));
         } else if (effect instanceof Halt halt) {
             LOG.error(
                     "Stopped replication and kept the log: the leader's log diverges below the high"
@@ -428,8 +434,10 @@ public final class PartitionFollower implements Follower {
         }
     }
 
-    /** Changes the log's files, and tells the core what it is then, also when that failed. */
-    private void change(String what, Runnable work) {
+    /**
+     * Changes the log on a file thread, and reports its new offsets to the core, even on failure.
+     */
+    private void changeLog(String operation, Runnable work) {
         files.run(
                 () -> {
                     checkPhase(Phase.CUTTING);
@@ -438,14 +446,14 @@ public final class PartitionFollower implements Follower {
                         LOG.info(
                                 "Aligned log with the leader change={} partition={} start={}"
                                         + " end={}",
-                                what,
+                                operation,
                                 partition,
                                 log.logStartOffset(),
                                 log.logEndOffset());
                     } catch (RejectedException e) {
                         LOG.error(
                                 "Could not {} the log partition={} reason={} message={}",
-                                what,
+                                operation,
                                 partition,
                                 e.code(),
                                 e.getMessage());
@@ -453,7 +461,7 @@ public final class PartitionFollower implements Follower {
                         Runnable restart = unfinishedRestart;
                         if (restart != null && e.code() == ErrorCode.DISK_FULL) {
                             // The deleted log would never become writable again.
-                            timers.schedule(RESTART_RETRY, () -> change(what, restart));
+                            timers.schedule(RESTART_RETRY, () -> changeLog(operation, restart));
                             return;
                         }
                     }
@@ -461,8 +469,11 @@ public final class PartitionFollower implements Follower {
                 });
     }
 
-    /** A {@link #change} that may run what it is given to restart the log at an offset. */
-    private void replace(String what, long startOffset, Consumer<Runnable> work) {
+    /**
+     * A {@link #changeLog} that may restart the log. It first fetches the producer state at {@code
+     * startOffset}, and passes {@code work} the action that restarts the log there.
+     */
+    private void replaceLog(String operation, long startOffset, Consumer<Runnable> work) {
         var unused =
                 files.producersAt(startOffset)
                         .whenComplete(
@@ -472,11 +483,11 @@ public final class PartitionFollower implements Follower {
                                         return;
                                     }
                                     Runnable restart = () -> restartAt(startOffset, producers);
-                                    change(what, () -> work.accept(restart));
+                                    changeLog(operation, () -> work.accept(restart));
                                 });
     }
 
-    /** The log and its disk are as they were, and the next subscription asks for the change. */
+    /** Subscribes again after a backoff. The log is unchanged, so the change is requested again. */
     private void retryLater(Throwable failure) {
         Bugs.reportIfBug("Failed to get the producers from the leader", failure);
         LOG.warn(
@@ -499,30 +510,30 @@ public final class PartitionFollower implements Follower {
         }
     }
 
-    private void restart(Restart asked) {
-        replace(
+    private void restartLog(Restart request) {
+        replaceLog(
                 "reset",
-                asked.startOffset(),
+                request.startOffset(),
                 restart -> {
                     restart.run();
-                    log.history().save(HistoryMark.following(asked.leaderEpoch()));
+                    log.history().save(HistoryMark.following(request.leaderEpoch()));
                 });
     }
 
     private void restartAt(long startOffset, Optional<ProducerSnapshot> producers) {
         unfinishedRestart = () -> restartAt(startOffset, producers);
-        PartitionLog begun = files.restart(startOffset, producers);
+        PartitionLog newLog = files.restart(startOffset, producers);
         unfinishedRestart = null;
         lock.lock();
         try {
-            log = begun;
-            durability = watch(begun);
+            log = newLog;
+            durability = durabilityWatch(newLog);
         } finally {
             lock.unlock();
         }
     }
 
-    private void advance(long startOffset) {
+    private void advanceLogStart(long startOffset) {
         try {
             long start = log.deleteRecords(Math.min(startOffset, log.logEndOffset()));
             step(new FollowerInput.StartAdvanced(start));
@@ -540,7 +551,7 @@ public final class PartitionFollower implements Follower {
         durability.onAppended();
     }
 
-    private DurabilityWatch watch(PartitionLog watched) {
+    private DurabilityWatch durabilityWatch(PartitionLog watched) {
         return new DurabilityWatch(
                 watched,
                 () -> state().fsync(),

@@ -12,7 +12,10 @@ final class PushedBatches {
 
     private PushedBatches() {}
 
-    /** DeleteRecords can move the log start into a batch. A placeholder is appended in part. */
+    /**
+     * Whether {@code offset} is inside the first batch, as a log start can be after DeleteRecords.
+     * A compaction placeholder does not count, because it can be appended in part.
+     */
     static boolean spans(List<BatchBytes> batches, long offset, int leaderEpoch) {
         if (batches.isEmpty()) {
             return false;
@@ -25,16 +28,16 @@ final class PushedBatches {
     }
 
     /**
-     * Where a batch goes on from a log that ends at {@code end}. Where the leader has compacted,
-     * one batch stands for offsets of which this log may have the first ones.
+     * The offset at which the batches continue a log that ends at {@code end}. A compaction
+     * placeholder covers a range of offsets, of which this log may already have the first.
      */
     static long beginning(List<BatchBytes> batches, long end) {
         if (batches.isEmpty()) {
             return FollowerInput.Pushed.NO_DATA;
         }
         RecordBatchHeader header = batches.get(0).header();
-        boolean reachesOver = header.baseOffset() < end && header.nextOffset() > end;
-        return reachesOver && header.isPlaceholder() ? end : header.baseOffset();
+        boolean spansEnd = header.baseOffset() < end && header.nextOffset() > end;
+        return spansEnd && header.isPlaceholder() ? end : header.baseOffset();
     }
 
     static FollowerInput problemOf(ErrorCode code, long leaderLogStart) {
@@ -47,9 +50,9 @@ final class PushedBatches {
     }
 
     /**
-     * A leader that was replaced may cut its log and go on as a follower while slices of its files
-     * are on their way: what they hold then is the next leader's, and does not follow what was
-     * pushed before.
+     * Counts the leading batches that are not of a later epoch. A deposed leader may truncate and
+     * refill its log while slices of its files are in flight. They then contain the next leader's
+     * batches, which do not continue the earlier pushes.
      */
     static int countOfEpoch(List<BatchBytes> batches, int leaderEpoch) {
         int count = 0;

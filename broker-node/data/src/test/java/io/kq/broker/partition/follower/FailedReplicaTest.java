@@ -58,7 +58,7 @@ class FailedReplicaTest {
     }
 
     @Test
-    void tellsItsLeaderOnceThatItHasFailed() {
+    void reportsItsFailureToTheLeaderOnce() {
         replica.report(leader(2, 5));
         replica.report(leader(2, 5));
         replica.pushed(1, 5, 0, 0, List.of());
@@ -68,7 +68,7 @@ class FailedReplicaTest {
     }
 
     @Test
-    void asksAgainUntilTheLeaderHasHeardIt() {
+    void resubscribesUntilTheFailureIsReported() {
         replica.report(leader(2, 5));
         replica.lost(1);
         timePasses();
@@ -80,7 +80,7 @@ class FailedReplicaTest {
     }
 
     @Test
-    void tellsEachNewLeaderAndNobodyOnceClosed() {
+    void reportsToEachNewLeaderUntilClosed() {
         replica.report(leader(2, 5));
         replica.report(leader(FollowedLeader.NOBODY, 6));
         replica.report(leader(3, 7));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a follower does to its log, its files and its leader when its core has decided. */
+/** Tests how a follower executes its core's effects on its log, its files and its leader. */
 class PartitionFollowerTest {
 
     private final ManualClock clock = new ManualClock();
@@ -61,7 +61,7 @@ class PartitionFollowerTest {
         return List.of(BatchBytes.of(Batches.sent(baseOffset, epoch, 4)));
     }
 
-    /** Follows node 1, and has four records of it, of which {@code committed} are. */
+    /** Follows node 1 with four records, of which {@code committed} are committed. */
     private void hasFour(long committed) {
         follower.follow(leader(1, 3));
         follower.pushed(1, 3, committed, 0, batch(0, 3));
@@ -80,7 +80,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void asksTheLeaderForWhatIsBehindItsEnd() {
+    void subscribesFromItsLogEnd() {
         follower.follow(leader(1, 3));
         assertThat(take()).isEqualTo("subscribe 1 generation 1 epoch 3 end 0 last -1");
         follower.pushed(1, 3, 0, 0, batch(0, 3));
@@ -91,7 +91,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void acknowledgesWhatIsOnTheDiskIfItIsToBe() {
+    void withFsyncAcknowledgesOnlySyncedRecords() {
         log =
                 MemoryLog.of(
                         new LogConfig(
@@ -171,7 +171,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void aCutThatFailsLeavesItWithoutALeaderUntilTheDiskIsWell() {
+    void failedTruncationStopsReplicationUntilTheDiskRecovers() {
         hasFour(0);
         log.failCuts(ErrorCode.STORAGE_FAULT);
         log.failAppends(ErrorCode.STORAGE_FAULT);
@@ -187,7 +187,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void beginsAnewWhereTheLeadersLogBegins() {
+    void restartsItsLogAtTheLeadersLogStart() {
         hasFour(4);
         follower.pushed(1, 3, 90, 50, List.of());
         assertThat(take()).isEqualTo("unsubscribe 1");
@@ -299,7 +299,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void standsStillRatherThanCutWhatIsCommitted() {
+    void haltsInsteadOfTruncatingCommittedRecords() {
         hasFour(4);
         follower.diverged(1, 3, -1, 0);
         files.work();
@@ -310,7 +310,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void givesUpWhatItsLeaderHasNotAnyMore() {
+    void deletesRecordsBeforeTheLeadersLogStart() {
         hasFour(4);
         follower.pushed(1, 3, 4, 4, List.of());
         files.work();
@@ -319,7 +319,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void tellsItsLeaderOfAFullDiskAndAsksAgainWhenThereIsRoom() {
+    void reportsAFullDiskAndResubscribesWhenThereIsSpace() {
         hasFour(4);
         log.failAppends(ErrorCode.DISK_FULL);
         follower.pushed(1, 3, 4, 0, batch(4, 3));
@@ -345,7 +345,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void whatAnOlderSubscriptionBringsIsNotTaken() {
+    void ignoresPushesOfAnOlderSubscription() {
         hasFour(4);
         follower.lost(1);
         timePasses();
@@ -359,7 +359,7 @@ class PartitionFollowerTest {
     }
 
     @Test
-    void closedItFollowsNobodyWhateverComes() {
+    void followsNoLeaderAfterClose() {
         hasFour(4);
         follower.close();
         assertThat(take()).isEqualTo("unsubscribe 1");
@@ -370,7 +370,7 @@ class PartitionFollowerTest {
         assertThat(log.logEndOffset()).isEqualTo(4);
     }
 
-    /** What the follower says to its leader. */
+    /** Records the follower's messages to its leader. */
     private final class Leader implements LeaderLinks {
         @Override
         public void subscribe(Follower asking, Subscribe asked) {
@@ -398,7 +398,7 @@ class PartitionFollowerTest {
         }
     }
 
-    /** Work on files is done when the test says so. */
+    /** Runs file work only when the test asks for it. */
     private static final class Files implements FollowerFiles {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private @Nullable RejectedException failure;
