@@ -7,20 +7,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Brings what leaders of this node propose of their ISRs to the active controller. Implemented over
- * the node port. Any thread; never blocks.
+ * Sends this node's ISR proposals to the active controller, over the node port. Any thread; never
+ * blocks.
  */
 @FunctionalInterface
 public interface IsrProposals {
 
     /**
-     * Proposes once; repeating is the leaders' business, since a repetition needs the image that
-     * shows what became of the first (rule 20).
+     * Sends the proposals once. Retries are up to the leaders, which need the image that shows the
+     * first attempt's outcome (rule 20).
      *
-     * @param brokerEpoch of this node, by which the controller knows who asks
-     * @return one answer for each proposal, in order, within about a second. Empty: taken, the
-     *     image that shows it follows or is there already. A definite refusal: it was not taken and
-     *     will not be. Any other one, or a failure of the whole that is not definite: nobody knows
+     * @param brokerEpoch this node's broker epoch, which identifies it to the controller
+     * @return one result for each proposal, in order, within about a second. Empty means accepted,
+     *     and a definite error means rejected. After any other error, or an indefinite failure of
+     *     the whole request, the outcome is unknown
      */
     CompletableFuture<List<Optional<RejectedException>>> propose(
             long brokerEpoch, List<IsrProposal> proposals);

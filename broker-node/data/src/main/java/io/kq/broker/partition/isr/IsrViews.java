@@ -10,7 +10,7 @@ import io.kq.metadata.placement.Demotion;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A partition of the image as its leader's decisions see it. */
+/** Builds a leader's {@link IsrView} from the metadata image. */
 public final class IsrViews {
 
     private IsrViews() {}

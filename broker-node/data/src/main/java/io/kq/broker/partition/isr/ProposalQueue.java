@@ -14,8 +14,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings what this node's leaders propose to the controller, one question at a time: what comes
- * meanwhile goes with the next. All state is the loop's.
+ * Batches the ISR proposals of this node's leaders, like Kafka's {@code AlterPartitionManager}. One
+ * request to the controller is in flight at a time, and proposals that arrive meanwhile go in the
+ * next. All state is confined to the event loop.
  */
 public final class ProposalQueue implements Proposals {
 
@@ -24,14 +25,14 @@ public final class ProposalQueue implements Proposals {
     private final EventLoop loop;
 
     private List<Waiting> waiting = new ArrayList<>();
-    private boolean asking;
+    private boolean inFlight;
 
-    private record Waiting(IsrProposal asked, Consumer<Outcome> answer) {}
+    private record Waiting(IsrProposal proposal, Consumer<Outcome> callback) {}
 
     /**
-     * Nothing proposed yet.
+     * Creates an empty queue.
      *
-     * @param brokerEpoch of this node, negative before it is registered
+     * @param brokerEpoch this node's broker epoch, negative until it is registered
      */
     public ProposalQueue(IsrProposals controller, LongSupplier brokerEpoch, EventLoop loop) {
         this.controller = controller;
@@ -39,58 +40,58 @@ public final class ProposalQueue implements Proposals {
         this.loop = loop;
     }
 
-    /** {@code answer} runs on the loop. */
+    /** {@code callback} runs on the loop. */
     @Override
-    public void propose(IsrProposal asked, Consumer<Outcome> answer) {
+    public void propose(IsrProposal proposal, Consumer<Outcome> callback) {
         loop.submit(
                 () -> {
-                    waiting.add(new Waiting(asked, answer));
-                    ask();
+                    waiting.add(new Waiting(proposal, callback));
+                    maybeSend();
                 });
     }
 
-    private void ask() {
-        if (asking || waiting.isEmpty()) {
+    private void maybeSend() {
+        if (inFlight || waiting.isEmpty()) {
             return;
         }
-        List<Waiting> asked = waiting;
+        List<Waiting> batch = waiting;
         waiting = new ArrayList<>();
         long epoch = brokerEpoch.getAsLong();
         if (epoch < 0) {
-            asked.forEach(w -> w.answer().accept(Outcome.REFUSED));
+            batch.forEach(w -> w.callback().accept(Outcome.REFUSED));
             return;
         }
-        asking = true;
+        inFlight = true;
         var unused =
                 controller
-                        .propose(epoch, asked.stream().map(Waiting::asked).toList())
+                        .propose(epoch, batch.stream().map(Waiting::proposal).toList())
                         .whenComplete(
-                                (answers, failure) ->
-                                        loop.submit(() -> answered(asked, answers, failure)));
+                                (results, failure) ->
+                                        loop.submit(() -> onResponse(batch, results, failure)));
     }
 
-    private void answered(
-            List<Waiting> asked,
-            @Nullable List<Optional<RejectedException>> answers,
+    private void onResponse(
+            List<Waiting> batch,
+            @Nullable List<Optional<RejectedException>> results,
             @Nullable Throwable failure) {
-        asking = false;
+        inFlight = false;
         Bugs.reportIfBug("Failed to propose ISR changes", failure);
-        for (int i = 0; i < asked.size(); i++) {
-            asked.get(i).answer().accept(outcome(answers, i, failure));
+        for (int i = 0; i < batch.size(); i++) {
+            batch.get(i).callback().accept(outcome(results, i, failure));
         }
-        ask();
+        maybeSend();
     }
 
     private static Outcome outcome(
-            @Nullable List<Optional<RejectedException>> answers,
+            @Nullable List<Optional<RejectedException>> results,
             int index,
             @Nullable Throwable failure) {
-        if (answers == null || index >= answers.size()) {
+        if (results == null || index >= results.size()) {
             return failure != null && RejectionCodec.fromThrowable(failure).definite()
                     ? Outcome.REFUSED
                     : Outcome.UNKNOWN;
         }
-        return answers.get(index)
+        return results.get(index)
                 .map(reason -> reason.definite() ? Outcome.REFUSED : Outcome.UNKNOWN)
                 .orElse(Outcome.TAKEN);
     }

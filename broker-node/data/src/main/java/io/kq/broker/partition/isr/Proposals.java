@@ -5,12 +5,12 @@ import io.kq.metadata.decision.IsrProposal;
 import java.util.function.Consumer;
 
 /**
- * Where leaders bring the ISR that they want. Any thread, not under a partition's lock; never
+ * Accepts the ISR proposals of this node's leaders. Any thread, not under a partition's lock; never
  * blocks.
  */
 @FunctionalInterface
 public interface Proposals {
 
-    /** Proposes once; {@code answer} is told what became of it, later. */
-    void propose(IsrProposal asked, Consumer<Outcome> answer);
+    /** Sends the proposal once, and later calls {@code callback} with its outcome. */
+    void propose(IsrProposal proposal, Consumer<Outcome> callback);
 }

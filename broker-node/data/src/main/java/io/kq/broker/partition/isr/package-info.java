@@ -1,6 +1,6 @@
 /**
- * Between leaders and the metadata quorum: what the image says of an ISR, and how leaders ask for
- * another one. Decides nothing. May call {@code metadata}, {@code partition.core.leader}, {@code
+ * Connects leaders to the metadata quorum: reads ISRs from the image, and sends ISR proposals.
+ * Makes no replication decisions. May call {@code metadata}, {@code partition.core.leader}, {@code
  * protocol}, {@code runtime}.
  */
 @NullMarked
