@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where logs are opened, cut and deleted: a few threads, since all of it blocks. */
+/** The thread pool for blocking work on logs: opening, truncating and deleting them. */
 public final class FileThreads implements Executor, AutoCloseable {
 
     private static final Logger LOGGER = LoggerFactory.getLogger(FileThreads.class);
@@ -16,19 +16,19 @@ public final class FileThreads implements Executor, AutoCloseable {
     private static final int QUEUE_MAX = 100_000;
 
     private final ExecutorService threads;
-    private final ExecutorService maker;
+    private final ExecutorService newLogThread;
 
     public FileThreads(ThreadSource source) {
         this.threads = source.bounded("kq-partition-files", COUNT, QUEUE_MAX);
-        this.maker = source.bounded("kq-new-logs", 1, QUEUE_MAX);
+        this.newLogThread = source.bounded("kq-new-logs", 1, QUEUE_MAX);
     }
 
     /**
-     * For making logs. That waits for no disk, so more threads than one would only take the
-     * processors from those that answer clients.
+     * The single thread that creates logs. Creation does not wait for the disk, so more threads
+     * would only take CPU from client requests.
      */
     public Executor forNewLogs() {
-        return maker;
+        return newLogThread;
     }
 
     @Override
@@ -36,14 +36,14 @@ public final class FileThreads implements Executor, AutoCloseable {
         threads.execute(work);
     }
 
-    /** Finishes what was begun, for two minutes at most. */
+    /** Waits up to two minutes for the submitted work. */
     @Override
     public void close() {
         threads.shutdown();
-        maker.shutdown();
+        newLogThread.shutdown();
         try {
             if (!threads.awaitTermination(1, TimeUnit.MINUTES)
-                    || !maker.awaitTermination(1, TimeUnit.MINUTES)) {
+                    || !newLogThread.awaitTermination(1, TimeUnit.MINUTES)) {
                 LOGGER.warn("Opening or deleting logs has taken over a minute, giving up waiting");
             }
         } catch (InterruptedException e) {

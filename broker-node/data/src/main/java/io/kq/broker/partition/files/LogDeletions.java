@@ -15,43 +15,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes logs in rounds, each of which takes all that have come since the last: a round costs the
- * disk no more syncs for many than for one. It takes one thread, so that the others are left to
- * logs that somebody waits for. Any thread.
+ * Deletes logs in batches, because a batch needs no more syncs than a single log. Each batch takes
+ * all deletions that were queued during the previous one. It uses one file thread, and leaves the
+ * others for logs that clients wait for. Thread-safe.
  */
 public final class LogDeletions {
     private static final Logger LOGGER = LoggerFactory.getLogger(LogDeletions.class);
 
     private final LogStore store;
     private final Executor threads;
-    private final Map<TopicIdPartition, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final Map<TopicIdPartition, CompletableFuture<?>> inProgress =
+            new ConcurrentHashMap<>();
 
-    /** The part of {@link #underWay} that is not being set aside. */
+    /** The part of {@link #inProgress} that is not being set aside. */
     private final Set<TopicIdPartition> deleting = ConcurrentHashMap.newKeySet();
 
-    /** For the next round. Guarded by this. */
-    private Map<TopicIdPartition, CompletableFuture<?>> due = new HashMap<>();
+    /** The deletions for the next batch. Guarded by this. */
+    private Map<TopicIdPartition, CompletableFuture<?>> queued = new HashMap<>();
 
-    /** A thread makes rounds. Guarded by this. */
+    /** Whether a thread is deleting batches. Guarded by this. */
     private boolean working;
 
-    /** Rounds run on one of {@code threads}. */
+    /** Batches run on one of {@code threads}. */
     public LogDeletions(LogStore store, Executor threads) {
         this.store = store;
         this.threads = threads;
     }
 
     /**
-     * Has a log deleted; a failure is logged.
+     * Schedules the deletion of a log. A failure is logged.
      *
-     * @param after all other work on its files, an {@link #end earlier deletion} included
+     * @param after completes when all other work on its files has ended, including an {@link #end
+     *     earlier deletion}
      */
     public void delete(TopicIdPartition id, CompletableFuture<?> after) {
         CompletableFuture<?> end = new CompletableFuture<>();
-        underWay.put(id, end);
+        inProgress.put(id, end);
         deleting.add(id);
         LOGGER.info("Deleting log partition={}", id);
-        CompletableFuture<?> unused = after.whenComplete((done, failure) -> add(id, end));
+        CompletableFuture<?> unused = after.whenComplete((done, failure) -> enqueue(id, end));
     }
 
     /**
@@ -69,7 +71,7 @@ public final class LogDeletions {
                 LOGGER.warn(
                         "Setting aside a log that the metadata cannot explain partition={}", id);
                 CompletableFuture<?> end = new CompletableFuture<>();
-                underWay.put(id, end);
+                inProgress.put(id, end);
                 threads.execute(() -> setAside(id, end));
             }
         }
@@ -83,7 +85,7 @@ public final class LogDeletions {
                 LOGGER.error("Failed to set a stray log aside partition={}", id, e);
             }
         }
-        underWay.remove(id, end);
+        inProgress.remove(id, end);
         end.complete(null);
     }
 
@@ -94,41 +96,41 @@ public final class LogDeletions {
         return all;
     }
 
-    /** Done once no deletion of the log is under way. Never fails. */
+    /** Completes once no deletion of the log is in progress. Never fails. */
     public CompletableFuture<?> end(TopicIdPartition id) {
-        return underWay.getOrDefault(id, CompletableFuture.completedFuture(null));
+        return inProgress.getOrDefault(id, CompletableFuture.completedFuture(null));
     }
 
-    private void add(TopicIdPartition id, CompletableFuture<?> end) {
+    private void enqueue(TopicIdPartition id, CompletableFuture<?> end) {
         synchronized (this) {
-            due.put(id, end);
+            queued.put(id, end);
             if (working) {
                 return;
             }
             working = true;
         }
-        threads.execute(this::work);
+        threads.execute(this::deleteBatches);
     }
 
-    private void work() {
-        for (var round = take(); !round.isEmpty(); round = take()) {
+    private void deleteBatches() {
+        for (var batch = takeBatch(); !batch.isEmpty(); batch = takeBatch()) {
             try {
-                store.delete(round.keySet());
+                store.delete(batch.keySet());
             } catch (RuntimeException e) {
                 if (!Bugs.reportIfBug("Failed to delete logs", e)) {
-                    LOGGER.error("Could not delete every log count={}", round.size(), e);
+                    LOGGER.error("Could not delete every log count={}", batch.size(), e);
                 }
             }
-            deleting.removeAll(round.keySet());
-            round.forEach(underWay::remove);
-            round.values().forEach(end -> end.complete(null));
+            deleting.removeAll(batch.keySet());
+            batch.forEach(inProgress::remove);
+            batch.values().forEach(end -> end.complete(null));
         }
     }
 
-    private synchronized Map<TopicIdPartition, CompletableFuture<?>> take() {
-        Map<TopicIdPartition, CompletableFuture<?>> round = due;
-        due = new HashMap<>();
-        working = !round.isEmpty();
-        return round;
+    private synchronized Map<TopicIdPartition, CompletableFuture<?>> takeBatch() {
+        Map<TopicIdPartition, CompletableFuture<?>> batch = queued;
+        queued = new HashMap<>();
+        working = !batch.isEmpty();
+        return batch;
     }
 }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where the memories of a node's replicas outlive its process. Blocking; one call at a time. */
+/** Stores the replication checkpoint across restarts. Blocking; one call at a time. */
 public interface MemoryStore {
 
     /** What was last written; empty if that is missing or damaged. */

@@ -23,7 +23,7 @@ class LogDeletionsTest {
     }
 
     @Test
-    void aLogGoesOnlyAfterTheWorkOnItsFilesEvenIfThatFails() {
+    void deletesALogOnlyAfterItsFileWorkEvenIfThatFails() {
         TopicIdPartition id = log(0);
         CompletableFuture<Void> work = new CompletableFuture<>();
         deletions.delete(id, work);
@@ -38,7 +38,7 @@ class LogDeletionsTest {
     }
 
     @Test
-    void aRoundThatFailsHoldsUpNeitherWhoWaitsNorTheNext() {
+    void failedBatchBlocksNeitherItsWaitersNorTheNextBatch() {
         TopicIdPartition stuck = log(0);
         CompletableFuture<Void> work = new CompletableFuture<>();
         deletions.delete(stuck, work);
