@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** What a failed future says to its asker. */
+/** Converts the failure of a log operation's future to the error for the client. */
 final class Causes {
 
     private Causes() {}
 
-    /** The rejection in {@code failure}; what is none is a fault of the store. */
+    /** Unwraps a {@link RejectedException}. Any other failure becomes STORAGE_FAULT. */
     static RejectedException rejection(@Nullable Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 /** An elected replica that downloads the backup of its partition. Never blocks. */
 public interface CopyTarget {
 
-    /** Of its log. */
+    /** The offsets of its log. */
     LogEnds ends();
 
     /** False if the log has turned out not to fit the backup. */

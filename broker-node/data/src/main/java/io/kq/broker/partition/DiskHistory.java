@@ -4,18 +4,21 @@ import io.kq.broker.partition.files.SeenMetadata;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What the data directories remember of the metadata, and who learns of a rollback. */
+/**
+ * Stores the newest metadata that the data directories have seen, and is notified when {@link
+ * RollbackGuard} finds that the quorum's metadata was rolled back.
+ */
 public interface DiskHistory {
 
     /** Remembers nothing. A rollback is a fault. */
     DiskHistory NONE = new DiskHistory() {};
 
-    /** Of each directory that has it. Blocking. */
+    /** Reads the saved position from each directory that has one. Blocking. */
     default List<SeenMetadata> read() {
         return List.of();
     }
 
-    /** To each directory. Blocking; one call at a time. */
+    /** Writes the position to each directory. Blocking; one call at a time. */
     default void write(SeenMetadata seen) {}
 
     /** The broker epoch under which all directories were closed cleanly. */
@@ -28,7 +31,7 @@ public interface DiskHistory {
         return false;
     }
 
-    /** The replicas may take their roles. */
+    /** Called when the metadata has passed the check, so that replicas may take their roles. */
     default void onAdmitted() {}
 
     /** The node must stop. Called at most once. */

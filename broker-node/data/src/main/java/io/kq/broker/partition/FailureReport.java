@@ -9,7 +9,8 @@ import io.kq.runtime.EventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's report to its leader that its log cannot be had (rule 38). On the registry's loop.
+ * Reports to the leader that a replica's log is unusable, so that the leader removes it from the
+ * ISR (rule 38). Runs on the registry's event loop.
  */
 final class FailureReport {
 
@@ -18,7 +19,7 @@ final class FailureReport {
     private final EventLoop timers;
 
     /** Null while nothing is reported. */
-    private @Nullable FailedReplica telling;
+    private @Nullable FailedReplica reporter;
 
     FailureReport(TopicPartition name, LeaderLinks leaders, EventLoop timers) {
         this.name = name;
@@ -26,20 +27,20 @@ final class FailureReport {
         this.timers = timers;
     }
 
-    /** Tells a leader that counts on the replica that it should not. */
-    void send(FollowedLeader whom, TopicIdPartition id) {
-        if (telling == null) {
-            telling = new FailedReplica(name, id, leaders, timers);
+    /** Reports the failure to this leader. */
+    void send(FollowedLeader leader, TopicIdPartition id) {
+        if (reporter == null) {
+            reporter = new FailedReplica(name, id, leaders, timers);
         }
-        telling.report(whom);
+        reporter.report(leader);
     }
 
-    /** Nobody counts on the replica, or it has its log again. */
+    /** Stops reporting, because the replica is no longer needed or its log is open again. */
     void end() {
-        FailedReplica ending = telling;
-        if (ending != null) {
-            telling = null;
-            ending.close();
+        FailedReplica current = reporter;
+        if (current != null) {
+            reporter = null;
+            current.close();
         }
     }
 }

@@ -8,9 +8,9 @@ import io.kq.log.LogBreaker;
 import java.util.List;
 
 /**
- * A leader's state machine that stands still once the replica is out of service, and takes it out
- * of service if a step fails. Nothing more is committed or proposed then; the registry resigns the
- * leader at its next tick.
+ * Wraps {@link LeaderCore} so that an exception takes the replica out of service. After that it
+ * ignores every input but the resignation, so nothing more is committed or proposed. The registry
+ * resigns the leader at its next tick.
  */
 record GuardedLeaderCore(LeaderCore core, LogBreaker breaker) {
 

@@ -36,11 +36,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One replica that this node stores, and the role it has. Changed on the registry's loop only;
- * {@link #leader} and {@link #unavailable} are for any thread.
+ * One replica on this node: its log, and its {@link PartitionLeader} or {@link PartitionFollower}.
+ * It executes the role changes that {@link RoleChange} decides.
+ *
+ * <p>Only the registry's event loop modifies it; {@link #close} and {@link #remember} also run
+ * after that loop has ended. Getters such as {@link #leader} may be called from any thread.
  *
  * <p>Invariants: it never leads and follows at once, and leads only in the epoch in which the image
- * elects this node (R16). {@link #close} and {@link #remember} also run after the loop has ended.
+ * elects this node (R16).
  */
 final class HostedPartition {
 
@@ -48,9 +51,9 @@ final class HostedPartition {
     private static final Duration REFETCH_INTERVAL = Duration.ofHours(1);
 
     private final TopicPartition name;
-    private final Surroundings around;
+    private final Surroundings context;
 
-    /** Done when no blocking work on this partition's files is under way: the next follows it. */
+    /** Completes when all queued file work has finished. New work is chained to it. */
     private CompletableFuture<?> files;
 
     /** Null until it is open. */
@@ -61,8 +64,8 @@ final class HostedPartition {
     /** Whether the topic was compacted when the log was opened. */
     private boolean compacted;
 
-    /** As of the last change of roles or checkpoint; see {@link #state()}. */
-    private volatile ReplicaState carried;
+    /** The state as of the last role change or checkpoint. {@link #state()} is current. */
+    private volatile ReplicaState savedState;
 
     private final LeaderPreparation preparation;
     private final PartitionTier tier;
@@ -83,10 +86,10 @@ final class HostedPartition {
     private final StandInReads standIn = new StandInReads(this);
 
     /**
-     * What roles need of the node.
+     * The node's services that leaders and followers use.
      *
-     * @param leaders ways to the leaders of what is followed
-     * @param core how leaders judge their followers
+     * @param leaders the replication streams to other nodes
+     * @param core the leaders' state machine
      */
     record Surroundings(
             int nodeId,
@@ -96,39 +99,39 @@ final class HostedPartition {
             Proposals proposals,
             LeaderCore core) {}
 
-    /** Not open yet; its first work on files follows what {@code files} stands for. */
+    /** Creates a replica without an open log. Its file work starts when {@code files} completes. */
     HostedPartition(
             TopicPartition name,
-            Surroundings around,
+            Surroundings context,
             CompletableFuture<?> files,
             ReplicaMemory memory,
             PartitionTier tier) {
-        this.carried = ReplicaState.of(memory);
+        this.savedState = ReplicaState.of(memory);
         this.name = name;
-        this.around = around;
+        this.context = context;
         this.files = files;
-        this.nextRefetchNanos = around.clock().nanoTime();
-        this.preparation = new LeaderPreparation(name, around.timers(), around.proposals());
+        this.nextRefetchNanos = context.clock().nanoTime();
+        this.preparation = new LeaderPreparation(name, context.timers(), context.proposals());
         this.tier = tier;
-        this.report = new FailureReport(name, around.leaders(), around.timers());
-        this.alignment = new TierAlignment(name, tier, around.timers(), this::restarted);
+        this.report = new FailureReport(name, context.leaders(), context.timers());
+        this.alignment = new TierAlignment(name, tier, context.timers(), this::onLogRestarted);
         this.unavailable = notReady("is opening its log of ");
     }
 
     private void checkOnLoop() {
-        Invariant.checkOnLoop(around.timers(), name);
+        Invariant.checkOnLoop(context.timers(), name);
     }
 
-    private RejectedException notReady(String what) {
+    private RejectedException notReady(String status) {
         return new RejectedException(
-                ErrorCode.NOT_READY, "node " + around.nodeId() + " " + what + name);
+                ErrorCode.NOT_READY, "node " + context.nodeId() + " " + status + name);
     }
 
     TopicPartition name() {
         return name;
     }
 
-    /** Of the newest image that has given it a role, or -1. Any thread. */
+    /** The leader epoch in the last image that gave it a role, or -1. Any thread. */
     int leaderEpoch() {
         return leaderEpoch;
     }
@@ -150,10 +153,10 @@ final class HostedPartition {
         return alignment.isRestarting() || (following != null && following.isCutting());
     }
 
-    private void restarted(PartitionLog begun) {
+    private void onLogRestarted(PartitionLog newLog) {
         checkOnLoop();
-        log = begun;
-        carried = carried.withoutLog();
+        log = newLog;
+        savedState = savedState.withoutLog();
     }
 
     /** The leader, if this node leads now. Any thread. */
@@ -166,17 +169,17 @@ final class HostedPartition {
         return follower;
     }
 
-    /** Its reads in the leader's place. Any thread. */
+    /** Serves consumers from this replica in the leader's place. Any thread. */
     StandInReads standIn() {
         return standIn;
     }
 
-    /** Why nobody leads here. Any thread. */
+    /** The error for requests while {@link #leader} is null. Any thread. */
     RejectedException unavailable() {
         return unavailable;
     }
 
-    /** Runs {@code next} when the work on the files that was asked for before is done. */
+    /** Completes when the file work that was queued so far has finished. */
     CompletableFuture<?> files() {
         return files;
     }
@@ -186,7 +189,7 @@ final class HostedPartition {
         files = done;
     }
 
-    /** Its log is open, perhaps after attempts that a full disk refused. */
+    /** Records that the log is open, possibly after attempts that failed on a full disk. */
     void opened(PartitionLog opened, LogConfig config) {
         checkOnLoop();
         log = opened;
@@ -197,21 +200,21 @@ final class HostedPartition {
         unavailable = notReady("is becoming the leader of ");
     }
 
-    /** With what its present role knows. Any thread. */
+    /** The replica's state, including the current role's high watermark. Any thread. */
     ReplicaState state() {
         PartitionLeader leading = leader;
         PartitionFollower following = follower;
         if (leading != null) {
-            return carried.leading(leading.leaderEpoch(), leading.reads().highWatermark());
+            return savedState.leading(leading.leaderEpoch(), leading.reads().highWatermark());
         }
-        return following == null ? carried : carried.following(following.state());
+        return following == null ? savedState : savedState.following(following.state());
     }
 
-    /** Brings its memory up to date for a checkpoint. */
+    /** Updates and returns the replica's entry in the replication checkpoint. */
     ReplicaMemory remember(int nodeId, PartitionImage partition, MetadataImage image) {
         log().ifPresent(
                         open ->
-                                carried =
+                                savedState =
                                         state().checkpointed(
                                                         nodeId,
                                                         open.logEndOffset(),
@@ -225,14 +228,14 @@ final class HostedPartition {
         return flush == Flush.FSYNC;
     }
 
-    /** Its log cannot be had. */
+    /** Marks the replica as failed. Requests get {@code reason}. */
     void openFailed(RejectedException reason) {
         checkOnLoop();
         unavailable = reason;
         failed = true;
     }
 
-    /** Whether its log cannot be had: it neither leads nor follows. */
+    /** Whether its log is unusable, so that it neither leads nor follows. */
     boolean hasFailed() {
         return failed;
     }
@@ -249,22 +252,24 @@ final class HostedPartition {
         return log().isPresent() ? ReplicaCondition.OPEN : ReplicaCondition.OPENING;
     }
 
-    /** Tells a leader that counts on this replica that its log cannot be had. */
+    /** Reports this replica's failure to its leader. */
     FailureReport failureReport() {
         return report;
     }
 
     /**
-     * Gives up its log to fetch it anew; seldom, since what soon fails again is not the log.
+     * Resets a failed replica so that its log can be fetched again. This happens at most once per
+     * {@link #REFETCH_INTERVAL}, since a failure that soon recurs is not caused by the log, and
+     * never after a bug has stopped the replica.
      *
-     * @return whether it does
+     * @return whether it was reset
      */
     boolean mayBeginAnew() {
-        if (stopped || around.clock().nanoTime() - nextRefetchNanos < 0) {
+        if (stopped || context.clock().nanoTime() - nextRefetchNanos < 0) {
             return false;
         }
-        nextRefetchNanos = around.clock().nanoTime() + REFETCH_INTERVAL.toNanos();
-        carried = carried.withoutLog();
+        nextRefetchNanos = context.clock().nanoTime() + REFETCH_INTERVAL.toNanos();
+        savedState = savedState.withoutLog();
         failed = false;
         report.end();
         unavailable = notReady("is opening its log of ");
@@ -272,9 +277,9 @@ final class HostedPartition {
     }
 
     /**
-     * What was read turned out to be damaged: a replica that does not lead is as one that could not
-     * be opened. One that leads goes on with what is whole, until another one leads. A replica
-     * whose breaker has tripped stops at once in any role, and keeps its files.
+     * Fails the replica if a read has found its log damaged. A leader instead keeps serving the
+     * intact records until another replica leads. A replica whose breaker has tripped stops at once
+     * in any role, and keeps its files.
      */
     void checkDamage() {
         PartitionLog opened = log().orElse(null);
@@ -293,13 +298,13 @@ final class HostedPartition {
 
     private void fail(RejectedException reason) {
         close(reason);
-        carried = state();
+        savedState = state();
         follower = null;
         log = null;
         openFailed(reason);
     }
 
-    /** New settings of the topic, which hold from now on. */
+    /** Applies the topic's current configs to the log and to the role. */
     void configure(LogConfig config) {
         checkOnLoop();
         PartitionLog opened = log().orElse(null);
@@ -318,16 +323,16 @@ final class HostedPartition {
     }
 
     /**
-     * Moves towards the role that the image gives it. Work on {@code roleFiles} may have to end
-     * first; the registry then calls again.
+     * Moves the replica towards the role that the image gives it. If file work must finish first,
+     * this returns early, and the registry calls it again afterwards.
      *
-     * @param elsewhere for the requests that it does not serve
+     * @param notLeader the error for requests while this replica does not lead
      */
     void takeRole(
             PartitionImage partition,
             Supplier<IsrView> isr,
             FollowerFiles roleFiles,
-            RejectedException elsewhere,
+            RejectedException notLeader,
             int metadataVersion) {
         checkOnLoop();
         boolean again = true;
@@ -337,23 +342,29 @@ final class HostedPartition {
                 return;
             }
             LogEnds ends = PartitionFollower.endsOf(opened);
-            carried = carried.resumed(ends, partition.history());
-            FollowedLeader whom = RoleChange.leaderToFollow(around.nodeId(), partition);
+            savedState = savedState.resumed(ends, partition.history());
+            FollowedLeader leaderToFollow = RoleChange.leaderToFollow(context.nodeId(), partition);
             RoleChange change =
                     RoleChange.next(
-                            around.nodeId(), partition, activity(), carried, ends, metadataVersion);
+                            context.nodeId(),
+                            partition,
+                            activity(),
+                            savedState,
+                            ends,
+                            metadataVersion);
             again =
                     switch (change) {
                         case RESIGN -> {
-                            resign(elsewhere);
+                            resign(notLeader);
                             yield true;
                         }
                         case FOLLOW -> {
-                            unavailable = elsewhere;
-                            followerOf(opened, roleFiles).follow(whom);
+                            unavailable = notLeader;
+                            followerOf(opened, roleFiles).follow(leaderToFollow);
                             yield false;
                         }
-                        case STOP_FOLLOWING -> stopFollowing(followerOf(opened, roleFiles), whom);
+                        case STOP_FOLLOWING ->
+                                stopFollowing(followerOf(opened, roleFiles), leaderToFollow);
                         case WAIT -> false;
                         case ALIGN_WITH_TIER -> {
                             unavailable = notReady("is becoming the leader of ");
@@ -362,7 +373,7 @@ final class HostedPartition {
                         }
                         case SAVE_MARK -> {
                             unavailable = notReady("is becoming the leader of ");
-                            carried = carried.triedMark(partition.leaderEpoch());
+                            savedState = savedState.triedMark(partition.leaderEpoch());
                             preparation.saveMark(opened.history(), roleFiles);
                             yield false;
                         }
@@ -392,11 +403,11 @@ final class HostedPartition {
     private void lead(PartitionLog opened, PartitionImage partition, IsrView isr) {
         Invariant.check(follower == null, "a follower would lead %s", name);
         Invariant.checkEqual(
-                partition.leader(), around.nodeId(), "elected node == this node", name);
+                partition.leader(), context.nodeId(), "elected node == this node", name);
         PartitionLeader current = leader;
         if (current == null) {
             alignment.end();
-            current = elected(opened, partition.leaderEpoch(), partition.history(), isr);
+            current = createLeader(opened, partition.leaderEpoch(), partition.history(), isr);
             current.reads().setTier(tier);
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
@@ -411,13 +422,13 @@ final class HostedPartition {
         leader = current;
     }
 
-    /** False while the follower's files are being changed. */
+    /** Drops the follower. Returns false if it is still changing its log. */
     private boolean stopFollowing(PartitionFollower following, FollowedLeader nobody) {
         following.follow(nobody);
         if (following.isCutting()) {
             return false;
         }
-        carried = state();
+        savedState = state();
         log = following.log();
         follower = null;
         return true;
@@ -431,19 +442,19 @@ final class HostedPartition {
                     new PartitionFollower(
                             name,
                             opened,
-                            carried.asFollower(
+                            savedState.asFollower(
                                     PartitionFollower.endsOf(opened), flush == Flush.FSYNC),
-                            around.leaders(),
+                            context.leaders(),
                             roleFiles,
-                            around.clock(),
-                            around.timers());
+                            context.clock(),
+                            context.timers());
             following.serve(standIn);
             follower = following;
         }
         return following;
     }
 
-    /** Time has passed. */
+    /** Runs the periodic checks of the current role. */
     void tick() {
         if (leader != null) {
             leader.tick();
@@ -453,7 +464,7 @@ final class HostedPartition {
         standIn.tick();
     }
 
-    /** Whether a controller has answered within a session's length. */
+    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
     void controllerReach(boolean lost) {
         if (leader != null) {
             leader.controllerReach(lost);
@@ -461,36 +472,38 @@ final class HostedPartition {
         standIn.setControllerLost(lost);
     }
 
-    /** Where its log ends; empty while that is not known. Any thread. */
+    /** The log, which a follower may have replaced. Empty unless it is open. Any thread. */
     Optional<PartitionLog> log() {
         PartitionFollower following = follower;
         return Optional.ofNullable(following == null ? log : following.log());
     }
 
-    private PartitionLeader elected(PartitionLog opened, int epoch, History history, IsrView isr) {
+    private PartitionLeader createLeader(
+            PartitionLog opened, int epoch, History history, IsrView isr) {
         if (isr.replicas().size() == 1 && !compacted) {
-            DisplacedRecords.restore(opened, epoch, around.clock().epochMillis());
+            DisplacedRecords.restore(opened, epoch, context.clock().epochMillis());
         }
         LeaderTerm term =
-                new LeaderTerm(around.nodeId(), epoch, opened.logEndOffset(), flush == Flush.FSYNC);
+                new LeaderTerm(
+                        context.nodeId(), epoch, opened.logEndOffset(), flush == Flush.FSYNC);
         LeaderState state =
-                carried.asLeader(
+                savedState.asLeader(
                         term,
                         PartitionFollower.endsOf(opened),
                         history,
                         isr,
-                        around.clock().nanoTime());
+                        context.clock().nanoTime());
         return new PartitionLeader(
                 name,
                 opened,
-                around.core(),
+                context.core(),
                 state,
-                around.proposals(),
-                around.clock(),
-                around.timers());
+                context.proposals(),
+                context.clock(),
+                context.timers());
     }
 
-    /** The node stops: ends the role. */
+    /** Ends the current role, because the replica is removed or has failed, or the node stops. */
     void close(RejectedException reason) {
         resign(reason);
         report.end();
@@ -507,7 +520,7 @@ final class HostedPartition {
             leader = null;
             current.resign(reason);
             standIn.refresh();
-            carried = carried.leading(current.leaderEpoch(), current.reads().highWatermark());
+            savedState = savedState.leading(current.leaderEpoch(), current.reads().highWatermark());
             LOGGER.info(
                     "Resigned partition={} leaderEpoch={} reason={}",
                     name,

@@ -20,17 +20,19 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition's log as its leader lets it be seen, and cut at its start: readers up to the high
- * watermark, followers up to the end. Any thread; one for each leader epoch, over with it.
+ * The leader's view of a partition's log, for reads, offset lookups and deletions. Consumers read
+ * up to the high watermark, and followers up to the log end. An instance belongs to one leader
+ * epoch. Any thread may call it.
  *
- * <p>A replica that serves consumers in the leader's place has one too ({@link #standingIn}), to
- * which it publishes as much of the leader's high watermark as it knows.
+ * <p>A <em>stand-in</em>, a replica that serves consumers in the leader's place, has one too
+ * ({@link #standingIn}), and publishes to it as much of the leader's high watermark as it knows.
  *
  * <p>Reads and lookups below the local start can miss the cache: see {@link TieredLog}.
  *
- * <p>Invariants, while it leads: {@code last stable offset <= high watermark <= log end}, and
- * neither of the first two falls. Readers are told no high watermark before the start of the epoch
- * (R5). A stand-in or a resigned leader is exempt, because its log can be truncated at any time.
+ * <p>Invariants of an active leader: {@code last stable offset <= high watermark <= log end}, and
+ * neither of the first two decreases. Consumers get no high watermark until it reaches the start of
+ * the epoch, because the previous leader may have reported a higher one (R5). A stand-in or a
+ * resigned leader is exempt, because its log can be truncated at any time.
  */
 public final class LeaderLog {
 
@@ -38,16 +40,16 @@ public final class LeaderLog {
     private final int leaderEpoch;
     private final long epochStartOffset;
     private final PartitionLog log;
-    private final Runnable startMoved;
+    private final Runnable onStartAdvanced;
     private final ReadSource source;
 
     /**
-     * The high watermark, or -1 while readers may not be told it (R5). Moved only under the lock;
-     * read by any thread. Invariant: never falls.
+     * The high watermark, or -1 while it must be hidden from consumers (R5). Written under the
+     * lock, and read by any thread. Never decreases.
      */
     private volatile long readableEnd = -1;
 
-    /** The state's, for any thread. */
+    /** A copy of the state's high watermark that can be read without the lock. */
     private volatile long highWatermark;
 
     /**
@@ -59,16 +61,16 @@ public final class LeaderLog {
 
     private volatile TieredLog tiered;
 
-    /** No controller answers: another node may lead, and have more (rule 28). */
+    /** No controller responds, so another node may lead and have more records (rule 28). */
     private volatile boolean controllerLost;
 
-    /** Why the epoch is over; null while it is not. Set once. */
-    private volatile @Nullable RejectedException over;
+    /** The error for requests after the epoch has ended, else null. Set once. */
+    private volatile @Nullable RejectedException endReason;
 
     /**
-     * Nothing may be read yet.
+     * Creates a view that is unreadable until {@link #publish}.
      *
-     * @param startMoved run when there is a later start to be told of
+     * @param onStartAdvanced called when the log start has advanced
      */
     LeaderLog(
             TopicPartition partition,
@@ -76,13 +78,13 @@ public final class LeaderLog {
             PartitionLog log,
             long highWatermark,
             ReadSource source,
-            Runnable startMoved) {
+            Runnable onStartAdvanced) {
         this.partition = partition;
         this.leaderEpoch = term.leaderEpoch();
         this.epochStartOffset = term.epochStartOffset();
         this.log = log;
         this.highWatermark = highWatermark;
-        this.startMoved = startMoved;
+        this.onStartAdvanced = onStartAdvanced;
         this.source = source;
         this.tiered = new TieredLog(partition, log, PartitionTier.none(log.partition()));
         publishStable(log.transactions().lastStableOffset(highWatermark), highWatermark);
@@ -99,10 +101,10 @@ public final class LeaderLog {
         return source;
     }
 
-    /** What the leader knows now, under its lock. */
+    /** Publishes the watermarks to lock-free readers. Called under the owner's lock. */
     void publish(long committedEnd, boolean readable, boolean withoutController) {
         long stable = log.transactions().lastStableOffset(committedEnd);
-        if (source == ReadSource.LEADER && over == null) {
+        if (source == ReadSource.LEADER && endReason == null) {
             checkWatermarks(stable, committedEnd, readable);
         }
         controllerLost = withoutController;
@@ -150,31 +152,31 @@ public final class LeaderLog {
         return isolation == Isolation.READ_COMMITTED ? stableEnd(committedEnd) : committedEnd;
     }
 
-    /** The epoch is over, with this reason for those who ask. */
+    /** Ends the epoch. Later requests fail with {@code reason}. */
     void end(RejectedException reason) {
-        over = reason;
+        endReason = reason;
     }
 
     void checkLeading() {
-        RejectedException reason = over;
+        RejectedException reason = endReason;
         if (reason != null) {
             throw reason;
         }
     }
 
-    /** Exclusive end of what may be read now, or -1 while that must not be told (R5). */
+    /** The offset up to which consumers may read, or -1 while it must be hidden (R5). */
     public long readableEnd() {
         return readableEnd;
     }
 
-    /** The same at an isolation level. */
+    /** As {@link #readableEnd()}, but the last stable offset for READ_COMMITTED. */
     public long readableEnd(Isolation isolation) {
         return end(readableEnd, isolation);
     }
 
     /**
-     * The same without markers at the end, for consumer lag: a consumer that has committed the last
-     * record is not behind.
+     * {@link #readableEnd()} without trailing transaction markers, for consumer lag: a consumer
+     * that has committed the last record is not behind.
      */
     public long recordsEnd() {
         return log.transactions().withoutLastMarkers(readableEnd);
@@ -190,15 +192,15 @@ public final class LeaderLog {
         return log.transactions().detectsStaleConfirmation(producerId);
     }
 
-    /** What readers are told beside the data. Meaningless while {@link #readableEnd} is -1. */
+    /** The watermarks for a fetch response. Meaningless while {@link #readableEnd} is -1. */
     public Watermarks watermarks() {
         long end = readableEnd;
         return new Watermarks(end, stableEnd(end), logStartOffset(), source);
     }
 
     /**
-     * Whole batches from the one that contains {@code offset}: committed ones only, at least one if
-     * there is one. Empty at the end. May block unless the result is hot.
+     * Reads whole committed batches, starting with the one that contains {@code offset}. Returns at
+     * least one, or none at the end. May block unless {@link #isHot(long)}.
      *
      * @throws RejectedException as {@link #checkOffset}; OFFSET_OUT_OF_RANGE has the metadata
      *     log_start and log_end
@@ -218,16 +220,16 @@ public final class LeaderLog {
         return new Watermarks(end, stableEnd(end), start, source);
     }
 
-    /** As {@link #read(long, int)}, up to an end in {@code marks}. */
-    public LogSlice read(long offset, Watermarks marks, Isolation isolation, int maxBytes) {
+    /** As {@link #read(long, int)}, up to an end in {@code watermarks}. */
+    public LogSlice read(long offset, Watermarks watermarks, Isolation isolation, int maxBytes) {
         checkOffset(offset);
-        return tiered.read(offset, marks.end(isolation), isolation, maxBytes);
+        return tiered.read(offset, watermarks.end(isolation), isolation, maxBytes);
     }
 
     /**
-     * Refuses a caller that knows of another leader epoch (KIP-320).
+     * Rejects a request whose current leader epoch differs from this one (KIP-320).
      *
-     * @param epoch negative: it knows of none
+     * @param epoch negative if the client knows none
      * @throws RejectedException FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH
      */
     public void checkCurrentEpoch(int epoch) {
@@ -237,7 +239,7 @@ public final class LeaderLog {
         }
     }
 
-    /** Whether {@link #read} from there finds all in memory and page cache. Never blocks. */
+    /** Whether a read at this offset is served from memory and the page cache. Never blocks. */
     public boolean isHot(long offset) {
         return log.isHot(offset);
     }
@@ -259,7 +261,8 @@ public final class LeaderLog {
     }
 
     /**
-     * Refuses those who know of a newer leader epoch: its leader may have more than this one.
+     * Rejects a request with a newer leader epoch, whose leader may have more records than this
+     * one.
      *
      * @throws RejectedException UNKNOWN_LEADER_EPOCH
      */
@@ -270,32 +273,32 @@ public final class LeaderLog {
     }
 
     /**
-     * Refuses offsets that do not exist. One that is written but not committed yet does; one behind
-     * the end may, where another node leads without this one having heard of it.
+     * Rejects an offset outside the log; an uncommitted offset is inside. Without controller
+     * contact, an offset after the log end gets QUORUM_LOST, because a newer leader may have it.
      *
      * @throws RejectedException NOT_LEADER, OFFSET_OUT_OF_RANGE, QUORUM_LOST
      */
     public void checkOffset(long offset) {
         checkLeading();
         if (controllerLost && offset > log.logEndOffset()) {
-            throw maybeElsewhere(offset);
+            throw quorumLost(offset);
         }
         if (offset < logStartOffset() || offset > log.logEndOffset()) {
             // A leader that has resigned may have truncated its log meanwhile.
             checkLeading();
-            throw notThere(offset);
+            throw offsetNotFound(offset);
         }
     }
 
     /**
-     * Refuses to vouch for the end of the log if another node may have been elected.
+     * Throws if another node may have been elected, since this log's end may then be outdated.
      *
      * @throws RejectedException NOT_LEADER, QUORUM_LOST
      */
     public void checkNotSuperseded() {
         checkLeading();
         if (controllerLost) {
-            throw maybeElsewhere(log.logEndOffset());
+            throw quorumLost(log.logEndOffset());
         }
     }
 
@@ -306,11 +309,12 @@ public final class LeaderLog {
     }
 
     /**
-     * The last epoch that the log and a consumer share, if records before its offset were lost
-     * since it read them: what has their offsets now would be skipped. May block unless {@link
-     * #isHistoryAtHand}.
+     * Detects log truncation for a consumer (KIP-320). If records that it has read were lost, this
+     * returns the last epoch that both share, and its end. The consumer would otherwise skip the
+     * records that now have those offsets. May block unless {@link #isHistoryAtHand}.
      *
-     * @param lastEpoch of the record before {@code offset}, or a later one; negative: not known
+     * @param lastEpoch the epoch of the record before {@code offset}, or a later one; negative if
+     *     unknown
      * @throws RejectedException NOT_LEADER, QUORUM_LOST
      */
     public Optional<EpochEnd> divergence(long offset, int lastEpoch) {
@@ -318,14 +322,14 @@ public final class LeaderLog {
         if (lastEpoch < 0) {
             return Optional.empty();
         }
-        EpochEnd own = ownEnd(lastEpoch);
-        if (ReaderMatch.partsAt(offset, own.endOffset(), logStartOffset()).isEmpty()) {
+        EpochEnd epochEnd = lookUpEpochEnd(lastEpoch);
+        if (ReaderMatch.partsAt(offset, epochEnd.endOffset(), logStartOffset()).isEmpty()) {
             return Optional.empty();
         }
         if (controllerLost) {
-            throw maybeElsewhere(offset);
+            throw quorumLost(offset);
         }
-        return Optional.of(own);
+        return Optional.of(epochEnd);
     }
 
     /**
@@ -344,15 +348,17 @@ public final class LeaderLog {
         if (epoch < 0 || epoch > leaderEpoch) {
             return new EpochEnd(-1, -1);
         }
-        return epoch == leaderEpoch ? new EpochEnd(epoch, log.logEndOffset()) : ownEnd(epoch);
+        return epoch == leaderEpoch
+                ? new EpochEnd(epoch, log.logEndOffset())
+                : lookUpEpochEnd(epoch);
     }
 
-    /** An epoch before all that the log has ends at the log start offset. */
-    private EpochEnd ownEnd(int epoch) {
-        EpochEnd own = tiered.endOfEpoch(epoch);
+    /** An epoch older than every epoch in the log ends at the log start offset. */
+    private EpochEnd lookUpEpochEnd(int epoch) {
+        EpochEnd epochEnd = tiered.endOfEpoch(epoch);
         // A leader that has resigned may have truncated its log meanwhile.
         checkLeading();
-        return own.leaderEpoch() < 0 ? new EpochEnd(epoch, own.endOffset()) : own;
+        return epochEnd.leaderEpoch() < 0 ? new EpochEnd(epoch, epochEnd.endOffset()) : epochEnd;
     }
 
     /** Whether the offset was or will be written in this epoch. */
@@ -366,18 +372,18 @@ public final class LeaderLog {
     }
 
     /** A {@link #divergence} as OFFSET_OUT_OF_RANGE with the metadata diverged_at. */
-    public RejectedException diverged(long offset, long parting) {
+    public RejectedException diverged(long offset, long divergingOffset) {
         return outOfRange(
                         "records of "
                                 + partition
                                 + " were lost after they were consumed up to offset "
                                 + offset
                                 + ": the log diverges at offset "
-                                + parting)
-                .with("diverged_at", Long.toString(parting));
+                                + divergingOffset)
+                .with("diverged_at", Long.toString(divergingOffset));
     }
 
-    private RejectedException maybeElsewhere(long offset) {
+    private RejectedException quorumLost(long offset) {
         return new RejectedException(
                 ErrorCode.QUORUM_LOST,
                 "offset "
@@ -388,23 +394,23 @@ public final class LeaderLog {
                         + " had no controller contact for a session timeout");
     }
 
-    private RejectedException notThere(long offset) {
+    private RejectedException offsetNotFound(long offset) {
         return outOfRange("offset " + offset + " of " + partition + " does not exist");
     }
 
-    private RejectedException outOfRange(String what) {
+    private RejectedException outOfRange(String message) {
         return new RejectedException(
                 ErrorCode.OFFSET_OUT_OF_RANGE,
-                what,
+                message,
                 true,
                 Map.of(
                         "log_start", Long.toString(logStartOffset()),
                         "log_end", Long.toString(Math.max(readableEnd, logStartOffset()))));
     }
 
-    /** Whether a reader at {@code offset} has something to be told: data, or an error. */
+    /** Whether a fetch at {@code offset} would return records or an error, rather than wait. */
     public boolean hasNews(long offset, Isolation isolation) {
-        return over != null
+        return endReason != null
                 || offset < readableEnd(isolation)
                 || offset < logStartOffset()
                 || offset > log.logEndOffset();
@@ -419,7 +425,7 @@ public final class LeaderLog {
     /**
      * The high watermark.
      *
-     * @throws RejectedException OFFSET_NOT_AVAILABLE while it must not be told
+     * @throws RejectedException OFFSET_NOT_AVAILABLE until it reaches the start of the epoch
      */
     public long latestOffset() {
         checkLeading();
@@ -435,13 +441,13 @@ public final class LeaderLog {
         return end(latestOffset(), isolation);
     }
 
-    /** The same before trailing markers, and at least the log start offset. */
+    /** {@link #latestOffset(Isolation)} without trailing markers, and at least the log start. */
     public long recordsEnd(Isolation isolation) {
         long end = latestOffset(isolation);
         return Math.max(logStartOffset(), log.transactions().withoutLastMarkers(end));
     }
 
-    /** The first committed record that is at least as young. Blocking. */
+    /** The first committed record with at least this timestamp. Blocking. */
     public Optional<TimestampAndOffset> findByTimestamp(long timestampMillis, Isolation isolation) {
         return tiered.findByTimestamp(timestampMillis, latestOffset(isolation));
     }
@@ -452,10 +458,10 @@ public final class LeaderLog {
     }
 
     /**
-     * Deletes the records before an offset, for good. Blocking.
+     * Permanently deletes the records before an offset. Blocking.
      *
-     * @param beforeOffset at most the high watermark; -1: that
-     * @param locally deletes them on the replicas
+     * @param beforeOffset at most the high watermark, or -1 for the high watermark
+     * @param locally deletes them from the replicas' local logs
      * @return completes with the log start offset
      * @throws RejectedException NOT_LEADER, OFFSET_NOT_AVAILABLE, OFFSET_OUT_OF_RANGE
      */
@@ -463,7 +469,7 @@ public final class LeaderLog {
             long beforeOffset, LongFunction<CompletableFuture<Long>> locally) {
         long end = latestOffset();
         if (beforeOffset < -1 || beforeOffset > end) {
-            throw notThere(beforeOffset);
+            throw offsetNotFound(beforeOffset);
         }
         return tiered.tier()
                 .deleteRecords(
@@ -478,9 +484,9 @@ public final class LeaderLog {
         return tiered.tier().holds().get();
     }
 
-    /** What moves the local start. */
+    /** The operations that advance the local start offset. */
     public LogTrimming trimming() {
-        return new LogTrimming(this, log, startMoved);
+        return new LogTrimming(this, log, onStartAdvanced);
     }
 
     private RejectedException notAvailable() {
@@ -490,8 +496,8 @@ public final class LeaderLog {
     }
 
     /**
-     * Whole batches from {@code offset} on, committed or not: for followers. Empty at the log's
-     * end. May block unless the result is hot.
+     * Reads whole batches for a follower, including uncommitted ones. Empty at the log end. May
+     * block unless {@link #isHot(long)}.
      *
      * @throws RejectedException NOT_LEADER, OFFSET_OUT_OF_RANGE
      */
@@ -500,7 +506,7 @@ public final class LeaderLog {
         return log.read(offset, log.logEndOffset(), maxBytes);
     }
 
-    /** Exclusive end of what followers are pushed. */
+    /** The offset up to which followers replicate. */
     public long logEndOffset() {
         return log.logEndOffset();
     }
@@ -520,12 +526,12 @@ public final class LeaderLog {
         return tiered.tier().pointer();
     }
 
-    /** Before it is published. */
+    /** Must be called before other threads can see this object. */
     void setTier(PartitionTier replacement) {
         tiered = new TieredLog(partition, log, replacement);
     }
 
-    /** The high watermark as of now, also while readers may not be told it. */
+    /** The current high watermark, even while it is hidden from consumers. */
     public long highWatermark() {
         return highWatermark;
     }

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What an elected replica records before it leads: its mark on the disk (rules 45, 46 and 48), and
- * a late commit in the metadata (rule 47). On the registry's loop. The registry looks at the
- * replica's role again whenever work on its files has ended.
+ * Records what an elected replica must make durable before it leads, so that a later election can
+ * compare logs correctly: its history mark on disk (rules 45, 46 and 48), and a late commit in the
+ * metadata (rule 47). Runs on the registry's event loop. The registry re-evaluates the replica's
+ * role whenever file work finishes.
  */
 final class LeaderPreparation {
 
@@ -79,7 +80,7 @@ final class LeaderPreparation {
 
     private void retryLater(
             RejectedException failure, LogHistory history, int epoch, FollowerFiles files) {
-        // No other failure passes without a restart.
+        // Only a full disk can recover without a restart.
         if (failure.code() == ErrorCode.DISK_FULL) {
             timers.schedule(MARK_RETRY, () -> files.run(() -> retry(history, epoch, files)));
         }
@@ -96,7 +97,10 @@ final class LeaderPreparation {
         }
     }
 
-    /** Sends the proposal unless it was sent already. After a failure it is asked for again. */
+    /**
+     * Sends the proposal once per partition epoch. After a failure, empty file work makes the
+     * registry re-evaluate the role, and so call this again.
+     */
     void announce(IsrProposal lateCommit, FollowerFiles files) {
         if (announcedAt == lateCommit.partitionEpoch()) {
             return;

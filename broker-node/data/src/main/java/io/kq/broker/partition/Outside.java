@@ -7,15 +7,15 @@ import io.kq.broker.partition.isr.IsrProposals;
 import io.kq.runtime.ThreadSource;
 
 /**
- * The other nodes, and the next process on this one, as partitions need them.
+ * The dependencies of a {@link PartitionRegistry}: other nodes, checkpoint files and threads.
  *
- * @param leaders of what is followed here
- * @param controller takes what is proposed here
- * @param core how leaders here judge their followers
- * @param memories where high watermarks outlive the process
- * @param history where the position in the metadata outlives the process
+ * @param leaders the replication streams to the leaders that this node follows
+ * @param controller sends ISR proposals to the controller
+ * @param core the state machine of this node's leaders, with its lag limits
+ * @param memories saves high watermarks across restarts
+ * @param history saves the position in the metadata across restarts
  * @param tiers for the replicas of tiered topics
- * @param threads for the registry's loop and its work on files
+ * @param threads creates the registry's event loop and file threads
  */
 public record Outside(
         LeaderLinks leaders,

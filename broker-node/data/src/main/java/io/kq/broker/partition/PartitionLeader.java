@@ -38,16 +38,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader of one partition in one leader epoch: takes appends, says what may be read. Made by
- * {@link PartitionRegistry} when this node is elected, resigned by it once; the next epoch has
- * another one, so that nothing of an epoch is ever answered by another (R16).
+ * The leader replica of one partition in one leader epoch, like the leader side of Kafka's {@code
+ * Partition}. It appends batches, tracks its followers and completes produce requests. {@link
+ * LeaderCore} makes the decisions, and this class executes their effects.
  *
- * <p>Any thread. One lock guards the log's tail, the core's state and the waiting acknowledgements;
- * nobody is called back under it.
+ * <p>{@link PartitionRegistry} has one created when this node is elected, and resigns it when the
+ * epoch ends. Each epoch has its own instance, so that no epoch acknowledges another's appends
+ * (R16).
  *
- * <p>Invariants: a new batch has this leader epoch, and starts at or after the log end that the
- * state knows (R4). A write is acknowledged only up to the high watermark, or with acks=1 up to the
- * end of the leader's own copy (R1, S5). A violation takes the replica out of service.
+ * <p>Any thread may call it. One lock, the <em>partition lock</em>, guards appends, the state and
+ * the pending acknowledgements. Callbacks are collected in a {@link Turn}, and run after the lock
+ * is released.
+ *
+ * <p>Invariants: a new batch has this leader epoch, and starts at or after the log end in the state
+ * (R4). A write is acknowledged only up to the high watermark, or with acks=1 up to the end of the
+ * leader's own copy (R1, S5). A violation takes the replica out of service.
  */
 public final class PartitionLeader implements PartitionRoute {
 
@@ -58,7 +63,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final Clock clock;
     private final Alarm timer;
 
-    /** Whether a record counts only when it is on the disk; the state follows. */
+    /** Whether the topic has {@code flush=fsync}. Set just before the state is told. */
     private volatile boolean fsync;
 
     private final DurabilityWatch durability;
@@ -74,20 +79,20 @@ public final class PartitionLeader implements PartitionRoute {
     private final LeaderLog reads;
     private final ReadReplica consumers;
 
-    /** Changed under {@link #lock}. */
+    /** Modified under {@link #lock}. */
     private final ReplicaLinks followers;
 
     private final Proposals proposals;
     private final PendingDeletions deletions;
 
-    /** Set once, under the lock, when the epoch is over. */
+    /** The error for requests after the epoch has ended. Set once, under the lock. */
     private volatile @Nullable RejectedException resigned;
 
     PartitionLeader(
             TopicPartition partition,
             PartitionLog log,
             LeaderCore core,
-            LeaderState elected,
+            LeaderState initialState,
             Proposals proposals,
             Clock clock,
             EventLoop timers) {
@@ -96,100 +101,102 @@ public final class PartitionLeader implements PartitionRoute {
         this.core = new GuardedLeaderCore(core, log.breaker());
         this.proposals = proposals;
         this.clock = clock;
-        this.state = elected;
-        this.followers = new ReplicaLinks(partition, elected.term().leaderEpoch());
+        this.state = initialState;
+        this.followers = new ReplicaLinks(partition, initialState.term().leaderEpoch());
         this.reads =
                 new LeaderLog(
                         partition,
-                        elected.term(),
+                        initialState.term(),
                         log,
-                        elected.highWatermark(),
+                        initialState.highWatermark(),
                         ReadSource.LEADER,
                         () -> {
                             wakeReaders();
                             followers.onWatermarksMoved();
                         });
-        this.leaderEpoch = elected.term().leaderEpoch();
+        this.leaderEpoch = initialState.term().leaderEpoch();
         this.consumers = new ReadReplica(partition, leaderEpoch, reads);
         this.deletions = new PendingDeletions(partition, timers);
-        this.timer = new Alarm(timers, this::expire);
-        this.fsync = elected.term().fsync();
-        this.durability = new DurabilityWatch(log, () -> fsync, new Durability());
+        this.timer = new Alarm(timers, this::expireAcks);
+        this.fsync = initialState.term().fsync();
+        this.durability = new DurabilityWatch(log, () -> fsync, new FlushListener());
     }
 
     public TopicPartition partition() {
         return partition;
     }
 
-    /** The topic by its id: a topic made anew under the same name has another one. */
+    /** The topic id. A topic that is recreated under the same name has a different one. */
     public UUID topicId() {
         return log.partition().topicId();
     }
 
-    /** The log, for those who read it. */
+    /** The view of the log for consumers and followers. */
     public LeaderLog reads() {
         return reads;
     }
 
-    /** The local log, for uploads. */
+    /** The local log, for uploads to the object store. */
     public PartitionLog log() {
         return log;
     }
 
-    /** Validates batches before they are offered, without the lock. */
+    /** Validates batches before {@link #append}, without the lock. */
     public BatchValidator validator() {
         return log.validator();
     }
 
-    /** Whether the epoch is not over. A caller that kept this leader asks for the route anew. */
+    /** False once the epoch has ended. A caller that cached this leader must then route again. */
     public boolean isLeading() {
         return resigned == null;
     }
 
     /**
-     * Appends the first of a producer's batches, and those that can go in the same write, on the
-     * receiving event loop. What that sets free is answered at once, and woken when the turn ends.
+     * Appends the first of a producer's batches, and any following ones that fit in the same write.
+     * Runs on the caller's thread, and completes the acknowledgements that the append satisfies.
+     * {@link Turn#end} wakes followers and consumers.
      *
-     * @param offers which all want the same acks within the same time
-     * @return how many were taken, at least one
-     * @throws RejectedException for the first: NOT_LEADER, NOT_ENOUGH_REPLICAS, and what {@link
-     *     PartitionLog#appendRun} refuses; for all if it is not definite. No listener is called
+     * @param offers batches with the same acks and timeout
+     * @return how many were accepted, at least one; the caller submits the rest again
+     * @throws RejectedException NOT_LEADER, NOT_ENOUGH_REPLICAS, QUORUM_LOST, or an error of {@link
+     *     PartitionLog#appendRun}. A definite error applies to the first batch, an indefinite one
+     *     to all. No listener is called
      */
     public int append(List<Offer> offers, Turn turn) {
         long deadlineNanos = turn.nowNanos() + offers.get(0).timeoutNanos();
-        List<AppendOutcome> done;
-        boolean waits;
+        List<AppendOutcome> outcomes;
+        boolean hasPendingAcks;
         lock.lock();
         try {
             checkMayAppend(offers.get(0));
-            done = Offer.append(offers, log, leaderEpoch, turn.nowMillis());
-            if (!done.get(0).duplicate()) {
-                checkAppended(done.get(0));
+            outcomes = Offer.append(offers, log, leaderEpoch, turn.nowMillis());
+            if (!outcomes.get(0).duplicate()) {
+                checkAppended(outcomes.get(0));
             }
-            for (int i = 0; i < done.size(); i++) {
-                offers.get(i).waitIn(acks, done.get(i), deadlineNanos);
-                followers.countAppended(done.get(i), offers.get(i).batch().sizeBytes());
+            for (int i = 0; i < outcomes.size(); i++) {
+                offers.get(i).waitIn(acks, outcomes.get(i), deadlineNanos);
+                followers.countAppended(outcomes.get(i), offers.get(i).batch().sizeBytes());
             }
             stepLocked(new LeaderInput.Appended(log.logEndOffset()), turn);
             if (!followers.isEmpty()) {
                 turn.appended(this);
             }
-            if (done.get(0).duplicate()) {
-                releaseLocked(turn);
+            if (outcomes.get(0).duplicate()) {
+                releaseSatisfiedAcks(turn);
             }
-            waits = !acks.isEmpty();
+            hasPendingAcks = !acks.isEmpty();
         } finally {
             lock.unlock();
         }
         turn.answerReleased(reads.logStartOffset());
         makeDurable();
-        if (waits) {
+        if (hasPendingAcks) {
             timer.arm(deadlineNanos, turn.nowNanos());
         }
-        return done.size();
+        return outcomes.size();
     }
 
-    /** Does not throw: the batch is written, so its producer waits for an unknown outcome. */
+    /** Does not throw, because the batch is written: its producer must get an unknown outcome. */
     private void checkAppended(AppendOutcome first) {
         try {
             Invariant.checkOrder(
@@ -216,12 +223,11 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     /**
-     * Deletes the records before an offset. Blocks for the leader's own log; the result completes
-     * with the new log start once every replica that may lead has followed.
+     * Deletes the records before an offset. Blocks while the leader deletes its own. The result
+     * completes with the new log start once every replica that may lead has deleted them too.
      *
-     * @param beforeOffset at most the high watermark; -1: that
-     * @throws RejectedException NOT_ENOUGH_REPLICAS, and what {@link LeaderLog#deleteRecords}
-     *     throws
+     * @param beforeOffset at most the high watermark, or -1 for the high watermark
+     * @throws RejectedException NOT_ENOUGH_REPLICAS, or an error of {@link LeaderLog#deleteRecords}
      */
     public CompletableFuture<Long> deleteRecords(long beforeOffset) {
         checkLeading();
@@ -240,21 +246,21 @@ public final class PartitionLeader implements PartitionRoute {
         return confirmed;
     }
 
-    /** With {@code flush=fsync}: has what is in the log written to the disk. */
+    /** With {@code flush=fsync}, requests a sync up to the log end. */
     void makeDurable() {
         Invariant.checkNotHeld(lock, partition);
         durability.onAppended();
     }
 
-    /** What is written from now on counts once it is on the disk, or before. */
-    void flushChanged(boolean changed) {
-        fsync = changed;
-        step(new LeaderInput.FlushChanged(changed));
+    /** Applies a change of the topic's {@code flush} setting. */
+    void flushChanged(boolean enabled) {
+        fsync = enabled;
+        step(new LeaderInput.FlushChanged(enabled));
         makeDurable();
     }
 
-    /** The log's flusher says how far the disk has it, or that it failed. */
-    private final class Durability implements DurabilityWatch.Listener {
+    /** Receives the results of the log's syncs. */
+    private final class FlushListener implements DurabilityWatch.Listener {
         @Override
         public void onDurable(long endOffset) {
             step(new LeaderInput.BecameDurable(endOffset));
@@ -262,19 +268,22 @@ public final class PartitionLeader implements PartitionRoute {
 
         @Override
         public void onFailed(Throwable failure) {
-            abandonAll(Causes.rejection(failure));
+            failPendingAcks(Causes.rejection(failure));
         }
     }
 
-    /** Takes the metadata quorum's newest word on who is in sync. Registry's loop. */
+    /** Applies the latest committed ISR. Runs on the registry's event loop. */
     void isrChanged(IsrView isr) {
         followers.isrChanged(isr);
         step(new LeaderInput.ViewChanged(isr));
     }
 
-    /** Ends the epoch: those that wait are told that the outcome is unknown. Idempotent. */
+    /**
+     * Ends the epoch. Pending appends fail with an unknown outcome, and consumers and followers get
+     * {@code reason}. Idempotent.
+     */
     void resign(RejectedException reason) {
-        List<PartitionWatcher> readers;
+        List<PartitionWatcher> watchers;
         List<ReplicaLink> subscribers;
         Turn turn = new Turn(clock);
         turn.begin();
@@ -284,7 +293,7 @@ public final class PartitionLeader implements PartitionRoute {
                 return;
             }
             resigned = reason;
-            readers = consumers.end(reason);
+            watchers = consumers.end(reason);
             stepLocked(new LeaderInput.Resigned(), turn);
             subscribers = followers.close();
         } finally {
@@ -293,8 +302,8 @@ public final class PartitionLeader implements PartitionRoute {
         timer.cancel();
         turn.abandonReleased(reason);
         turn.end();
-        for (PartitionWatcher reader : readers) {
-            reader.onResigned(reason);
+        for (PartitionWatcher watcher : watchers) {
+            watcher.onResigned(reason);
         }
         for (ReplicaLink subscriber : subscribers) {
             subscriber.onEnded(reason);
@@ -302,23 +311,23 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     /**
-     * Takes a follower's subscription, or says why not; {@code link} is told which. Blocking: looks
-     * into the history of epochs.
+     * Accepts or rejects a follower's subscription, and reports the result to {@code link}. May
+     * block, because it looks up a leader epoch in the log.
      *
-     * @throws RejectedException NOT_LEADER, STORAGE_FAULT; the link is not told then
+     * @throws RejectedException NOT_LEADER or STORAGE_FAULT, in which case the link is not called
      */
-    public void subscribe(ReplicaSubscription asked, ReplicaLink link) {
-        EpochEnd own = log.endOffsetForEpoch(asked.lastEpoch());
+    public void subscribe(ReplicaSubscription subscription, ReplicaLink link) {
+        EpochEnd epochEnd = log.endOffsetForEpoch(subscription.lastEpoch());
         LeaderInput input =
                 new LeaderInput.Subscribed(
-                        asked.replica(),
-                        asked.brokerEpoch(),
-                        asked.generation(),
-                        asked.leaderEpoch(),
-                        asked.endOffset(),
-                        asked.lastEpoch(),
-                        own.leaderEpoch(),
-                        own.endOffset(),
+                        subscription.replica(),
+                        subscription.brokerEpoch(),
+                        subscription.generation(),
+                        subscription.leaderEpoch(),
+                        subscription.endOffset(),
+                        subscription.lastEpoch(),
+                        epochEnd.leaderEpoch(),
+                        epochEnd.endOffset(),
                         log.logStartOffset());
         Turn turn = new Turn(clock);
         turn.begin();
@@ -328,7 +337,7 @@ public final class PartitionLeader implements PartitionRoute {
             LeaderCore.Step step = core.step(state, input, turn.nowNanos());
             state = step.next();
             for (LeaderEffect effect : step.effects()) {
-                followers.answer(effect, asked, link, turn);
+                followers.answer(effect, subscription, link, turn);
             }
         } finally {
             lock.unlock();
@@ -337,44 +346,45 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     /**
-     * The follower wants no more, or cannot be reached. By the very subscription: another
-     * incarnation's may have the same generation (rule 37).
+     * Ends a subscription that the follower cancelled or whose stream failed. The link identifies
+     * it, because another incarnation's subscription may have the same generation (rule 37).
      */
     public void unsubscribe(ReplicaLink link) {
-        LeaderInput.Unsubscribed gone;
+        LeaderInput.Unsubscribed unsubscribed;
         lock.lock();
         try {
-            gone = followers.remove(link);
+            unsubscribed = followers.remove(link);
         } finally {
             lock.unlock();
         }
-        if (gone != null) {
-            step(gone);
+        if (unsubscribed != null) {
+            step(unsubscribed);
         }
     }
 
     /**
-     * A follower says how far it has the log. What that commits is answered before this returns.
+     * Applies a follower's acknowledgement. Appends that it commits are completed before this
+     * returns.
      */
     public void acknowledged(LeaderInput.Acknowledged said) {
         step(said);
     }
 
-    private void propose(IsrProposal wanted) {
+    private void propose(IsrProposal proposal) {
         Invariant.checkNotHeld(lock, partition);
         proposals.propose(
                 new io.kq.metadata.decision.IsrProposal(
                         topicId(),
                         partition.partition(),
-                        wanted.leaderEpoch(),
-                        wanted.partitionEpoch(),
-                        wanted.members().stream()
+                        proposal.leaderEpoch(),
+                        proposal.partitionEpoch(),
+                        proposal.members().stream()
                                 .map(m -> new Member(m.replica(), m.brokerEpoch()))
                                 .toList()),
-                outcome -> step(new LeaderInput.ProposalAnswered(wanted.number(), outcome)));
+                outcome -> step(new LeaderInput.ProposalAnswered(proposal.number(), outcome)));
     }
 
-    /** Time has passed, and the disk may have failed or recovered. */
+    /** Periodically checks for a failed disk, lagging followers and an unsent high watermark. */
     void tick() {
         if (!followers.areNone()) {
             step(new LeaderInput.StorageHealth(!log.isWritable()));
@@ -383,15 +393,15 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    /** Whether a controller has answered within a session's length. */
+    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
     void controllerReach(boolean lost) {
         if (!followers.areNone()) {
             step(new LeaderInput.ControllerReach(lost));
         }
     }
 
-    /** Tells those that wait that the outcome is unknown; the epoch goes on. */
-    private void abandonAll(RejectedException reason) {
+    /** Fails all pending appends with an unknown outcome, without ending the epoch. */
+    private void failPendingAcks(RejectedException reason) {
         Turn turn = new Turn(clock);
         turn.begin();
         lock.lock();
@@ -418,7 +428,7 @@ public final class PartitionLeader implements PartitionRoute {
         turn.end();
     }
 
-    /** Steps the core; collects what its effects set free, to be run without the lock. */
+    /** Steps the core, and collects in {@code turn} the work to run after unlocking. */
     private void stepLocked(LeaderInput input, Turn turn) {
         Invariant.checkHeld(lock, partition);
         LeaderCore.Step step = core.step(state, input, turn.nowNanos());
@@ -427,14 +437,14 @@ public final class PartitionLeader implements PartitionRoute {
             // First, so that a state whose watermarks fail their checks acknowledges nothing.
             reads.publish(next.highWatermark(), core.isReadable(next), next.controllerLost());
             state = next;
-            collect(step.effects(), turn);
+            applyEffects(step.effects(), turn);
             deletions.settle(state, turn);
         } catch (BrokenInvariantException broken) {
             log.breaker().trip(broken);
         }
     }
 
-    private void collect(List<LeaderEffect> effects, Turn turn) {
+    private void applyEffects(List<LeaderEffect> effects, Turn turn) {
         for (int i = 0; i < effects.size(); i++) {
             LeaderEffect effect = effects.get(i);
             if (effect instanceof AnswerLeaderAcks leaderAcks) {
@@ -462,24 +472,24 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    /** A duplicate may have been satisfied before it came: no step says so. */
-    private void releaseLocked(Turn turn) {
+    /** A duplicate may be satisfied on arrival. No offset advances, so no effect releases it. */
+    private void releaseSatisfiedAcks(Turn turn) {
         Invariant.checkHeld(lock, partition);
         acks.releaseLeaderAcks(state.ownEndOffset(), turn.released());
         acks.releaseCommitted(state.highWatermark(), turn.released());
     }
 
-    /** Timer's loop. */
-    private void expire() {
+    /** Fails the pending appends that have timed out. Runs on the registry's event loop. */
+    private void expireAcks() {
         Turn turn = new Turn(clock);
         turn.begin();
         long next = 0;
-        boolean waits;
+        boolean hasPendingAcks;
         lock.lock();
         try {
             acks.releaseExpired(turn.nowNanos(), turn.released());
-            waits = !acks.isEmpty();
-            if (waits) {
+            hasPendingAcks = !acks.isEmpty();
+            if (hasPendingAcks) {
                 next = acks.nearestDeadlineNanos();
             }
         } finally {
@@ -492,30 +502,29 @@ public final class PartitionLeader implements PartitionRoute {
                                 + partition
                                 + " wrote the batch, but replicas did not acknowledge it in time"));
         turn.end();
-        if (waits) {
+        if (hasPendingAcks) {
             timer.arm(next, turn.nowNanos());
         }
     }
 
-    /** Wakes those that wait for committed data. Not under the lock. */
+    /** Wakes the consumers and followers that wait for the high watermark. Not under the lock. */
     void wakeReaders() {
         Invariant.checkNotHeld(lock, partition);
         consumers.wake();
         followers.onCommitted();
     }
 
-    /** Has followers pushed what is new. Not under the lock. */
+    /** Triggers the push of new records to the followers. Not under the lock. */
     void wakeFollowers() {
         Invariant.checkNotHeld(lock, partition);
         followers.onAppended();
     }
 
-    /** The epoch in which this node leads. */
     public int leaderEpoch() {
         return leaderEpoch;
     }
 
-    /** By follower, how many records it has not acknowledged in this epoch. Any thread. */
+    /** Each follower's lag: the records that it has not acknowledged in this epoch. */
     public Map<Integer, Long> lags() {
         return snapshot().lags(log.logStartOffset());
     }
@@ -535,9 +544,9 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     private void checkLeading() {
-        RejectedException over = resigned;
-        if (over != null) {
-            throw over;
+        RejectedException reason = resigned;
+        if (reason != null) {
+            throw reason;
         }
     }
 

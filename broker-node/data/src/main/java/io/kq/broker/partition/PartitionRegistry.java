@@ -40,10 +40,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions of this node. Follows the metadata image: opens a log when a partition is assigned
- * here, leads when the image says so and steps down when it says otherwise, deletes the logs of
- * deleted topics. {@link #route} is for any thread and never blocks; everything else happens on a
- * loop of its own, blocking work on a few threads beside it.
+ * Manages the replicas on this node, like Kafka's {@code ReplicaManager}. It applies each metadata
+ * image: it opens the log of a newly assigned partition, makes each replica a leader or a follower,
+ * and deletes the logs of deleted topics and removed replicas.
+ *
+ * <p>Its state changes on its own event loop, and blocking file work runs on {@link FileThreads}.
+ * Any thread may call lookups such as {@link #route}, which never block.
+ *
+ * <p>Replicas get roles, and logs are deleted, only once an image shows this process's
+ * registration, because an earlier image may be outdated (rule 33).
  */
 public final class PartitionRegistry implements AutoCloseable {
 
@@ -51,12 +56,12 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private static final Duration OPEN_RETRY = Duration.ofSeconds(5);
 
-    /** How often lagging followers and failed disks are looked for. */
+    /** The interval of the checks for lagging followers and failed disks. */
     private static final Duration TICK = Duration.ofMillis(500);
 
     private final LogStore store;
     private final int nodeId;
-    private final HostedPartition.Surroundings around;
+    private final HostedPartition.Surroundings context;
     private final Roles roles;
     private final Function<TopicIdPartition, PartitionTier> tiers;
     private volatile Optional<RemoteLogs> remote = Optional.empty();
@@ -73,36 +78,36 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Map<TopicIdPartition, HostedPartition> hosted = new ConcurrentHashMap<>();
 
     private final LogDeletions deletions;
-    private final ReplicaMemories memories;
-    private final RollbackGuard guard;
+    private final ReplicaMemories checkpoints;
+    private final RollbackGuard rollbackGuard;
 
     /** The logs that were on the disks when this process started. */
-    private final Set<TopicIdPartition> found;
+    private final Set<TopicIdPartition> logsAtStartup;
 
-    /** What a topic does not set. Written by the loop only, once it runs. */
+    /** This node's defaults for topic configs. After construction, only the loop writes it. */
     private volatile TopicSettings defaults;
 
     /** The newest image that the loop has acted on. */
     private volatile MetadataImage applied = MetadataImage.EMPTY;
 
-    /** What {@link #registered} was told, -1 before; of the loop. */
+    /** The epoch passed to {@link #registered}, or -1 before that. Written by the loop. */
     private volatile long brokerEpoch = -1;
 
-    /** As last told; of the loop. */
+    /** The last value passed to {@link #controllerReach}. Confined to the loop. */
     private boolean controllerLost;
 
     private boolean straysDeleted;
 
     /** An image has shown this process as registered, and is not rolled back. Set by the loop. */
-    private volatile boolean begun;
+    private volatile boolean rolesEnabled;
 
     /**
-     * Starts to follow the image.
+     * Subscribes to the metadata and starts the event loop.
      *
-     * @param store stays the caller's: closed after this
-     * @param faults told of bugs only; a damaged log is refused to those who ask for it
-     * @param defaults what a topic does not set
-     * @param outside the other nodes
+     * @param store owned by the caller, who closes it after the registry
+     * @param faults receives only bugs; a damaged log fails the requests for it instead
+     * @param defaults this node's defaults for topic configs
+     * @param dependencies the connections to other nodes, and the node's checkpoint files
      */
     public PartitionRegistry(
             LogStore store,
@@ -111,38 +116,43 @@ public final class PartitionRegistry implements AutoCloseable {
             Clock clock,
             FaultHandler faults,
             TopicSettings defaults,
-            Outside outside) {
+            Outside dependencies) {
         this.store = store;
-        this.fileThreads = new FileThreads(outside.threads());
-        this.found = store.partitions();
+        this.fileThreads = new FileThreads(dependencies.threads());
+        this.logsAtStartup = store.partitions();
         this.deletions = new LogDeletions(store, fileThreads);
-        this.memories =
+        this.checkpoints =
                 new ReplicaMemories(
                         nodeId,
-                        outside.memories(),
+                        dependencies.memories(),
                         fileThreads,
                         store.directories().size() > 1,
                         clock.nanoTime());
-        this.guard = new RollbackGuard(nodeId, outside.history(), fileThreads);
+        this.rollbackGuard = new RollbackGuard(nodeId, dependencies.history(), fileThreads);
         this.nodeId = nodeId;
         this.defaults = defaults;
         this.routing = new Routing(metadata, nodeId, hosted);
         this.readRouting = new ReadRouting(metadata, nodeId, routing, hosted);
-        this.loop = outside.threads().loop("kq-partitions", faults);
-        Proposals proposals = new ProposalQueue(outside.controller(), () -> brokerEpoch, loop);
+        this.loop = dependencies.threads().loop("kq-partitions", faults);
+        Proposals proposals = new ProposalQueue(dependencies.controller(), () -> brokerEpoch, loop);
         this.tiers =
                 id ->
                         new PartitionTier(
                                 id,
                                 metadata::image,
-                                outside.tiers(),
+                                dependencies.tiers(),
                                 fileThreads,
                                 () -> remote,
                                 () -> holds);
         this.roles = new Roles(nodeId, routing, proposals);
-        this.around =
+        this.context =
                 new HostedPartition.Surroundings(
-                        nodeId, clock, loop, outside.leaders(), proposals, outside.core());
+                        nodeId,
+                        clock,
+                        loop,
+                        dependencies.leaders(),
+                        proposals,
+                        dependencies.core());
         this.subscription = metadata.subscribe(delta -> loop.submit(() -> apply(delta)));
         tick();
     }
@@ -155,8 +165,8 @@ public final class PartitionRegistry implements AutoCloseable {
                     if (straysDeleted) {
                         store.releaseDamaged(id -> roles.isReplaced(id, applied));
                     }
-                    if (begun) {
-                        memories.tick(hosted, applied, around.clock().nanoTime());
+                    if (rolesEnabled) {
+                        checkpoints.tick(hosted, applied, context.clock().nanoTime());
                         saveSeenMetadata();
                     }
                     tick();
@@ -164,26 +174,26 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void saveSeenMetadata() {
-        guard.saveIfChanged(applied, () -> deletions.withPending(hosted.keySet()));
+        rollbackGuard.saveIfChanged(applied, () -> deletions.withPending(hosted.keySet()));
     }
 
-    private void tick(TopicIdPartition id, HostedPartition here) {
-        here.tick();
-        if (!here.hasFailed()) {
-            here.checkDamage();
+    private void tick(TopicIdPartition id, HostedPartition replica) {
+        replica.tick();
+        if (!replica.hasFailed()) {
+            replica.checkDamage();
         }
-        if (here.hasFailed()) {
-            reapply(id, here);
+        if (replica.hasFailed()) {
+            reapply(id, replica);
         }
     }
 
-    /** Whether no controller has answered within a session's length. */
+    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
     public void controllerReach(boolean lost) {
         loop.submit(
                 () -> {
                     controllerLost = lost;
                     readRouting.setControllerLost(lost);
-                    hosted.values().forEach(here -> here.controllerReach(lost));
+                    hosted.values().forEach(replica -> replica.controllerReach(lost));
                 });
     }
 
@@ -207,7 +217,10 @@ public final class PartitionRegistry implements AutoCloseable {
         remote = Optional.of(logs);
     }
 
-    /** The logs of these replicas, for an election; empty: not open yet. Any thread. */
+    /**
+     * Describes these replicas' logs for an election. An entry is empty while its log is being
+     * opened or changed. Any thread.
+     */
     public CompletableFuture<List<Optional<ReplicaReport>>> reports(List<TopicIdPartition> ids) {
         return CompletableFuture.supplyAsync(
                 () -> ids.stream().map(hosted::get).map(ReplicaReports::of).toList(), fileThreads);
@@ -234,15 +247,15 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /** The condition of a replica that is assigned to this node. Any thread; never blocks. */
     public ReplicaCondition conditionOf(TopicIdPartition partition) {
-        HostedPartition here = hosted.get(partition);
-        return here == null ? ReplicaCondition.OPENING : here.condition();
+        HostedPartition replica = hosted.get(partition);
+        return replica == null ? ReplicaCondition.OPENING : replica.condition();
     }
 
     /**
-     * Where requests for a partition go now. Any thread; never blocks.
+     * Finds the partition's current leader, on this node or another. Any thread; never blocks.
      *
-     * @param topicId null: any
-     * @throws RejectedException TOPIC_NOT_FOUND (also if the topic has another id than asked for),
+     * @param topicId the expected topic id, or null for any
+     * @throws RejectedException TOPIC_NOT_FOUND (also if the topic has a different id),
      *     PARTITION_NOT_FOUND, NO_LEADER; NOT_READY or STORAGE_FAULT if this node leads but its log
      *     is not open
      */
@@ -251,30 +264,30 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     /**
-     * This process is registered as a broker with this epoch. From the first image on that shows
-     * it, logs on the disk that the image does not assign to this node are strays and removed: an
-     * image of before may just not know yet of a topic that was made a moment before the last stop.
+     * Records this process's broker epoch. Once an image shows that registration, logs on disk that
+     * it does not assign to this node are strays, and are removed. An earlier image may still lack
+     * a topic that was created just before the last shutdown.
      */
     public void registered(long epoch) {
         loop.submit(
                 () -> {
                     brokerEpoch = epoch;
                     straysDeleted = false;
-                    begin();
+                    maybeEnableRoles();
                     deleteStrays();
                 });
     }
 
-    /** Where timers and other short work around partitions run. */
+    /** The registry's event loop, for timers and other short tasks that concern partitions. */
     public EventLoop timers() {
         return loop;
     }
 
-    /** What topics do not set is this from now on. Any thread. */
-    public void configure(TopicSettings otherwise) {
+    /** Replaces this node's defaults for topic configs. Any thread. */
+    public void configure(TopicSettings newDefaults) {
         loop.submit(
                 () -> {
-                    defaults = otherwise;
+                    defaults = newDefaults;
                     applied.topics().values().forEach(this::applyTopic);
                 });
     }
@@ -284,7 +297,7 @@ public final class PartitionRegistry implements AutoCloseable {
         return holds;
     }
 
-    /** Has old records deleted again and again. */
+    /** Schedules retention to run periodically. */
     public void retainEvery(Duration interval) {
         loop.schedule(
                 interval,
@@ -295,7 +308,7 @@ public final class PartitionRegistry implements AutoCloseable {
                                     () -> defaults,
                                     loop,
                                     fileThreads,
-                                    around.clock());
+                                    context.clock());
                     holds.forgetEnded();
                     hosted.values().forEach(retention::apply);
                     retainEvery(interval);
@@ -305,16 +318,16 @@ public final class PartitionRegistry implements AutoCloseable {
     /** The partitions here that are to be compacted, as they are now. Any thread; may block. */
     public List<CompactedPartition> compacted() {
         // An earlier or rolled-back image may lack the groups that hold records.
-        if (!begun || !showsThisProcess()) {
+        if (!rolesEnabled || !showsThisProcess()) {
             return List.of();
         }
         return hosted.entrySet().stream()
-                .flatMap(one -> compacted(one.getKey(), one.getValue()).stream())
+                .flatMap(entry -> compacted(entry.getKey(), entry.getValue()).stream())
                 .toList();
     }
 
-    private Optional<CompactedPartition> compacted(TopicIdPartition id, HostedPartition here) {
-        PartitionLog log = here.log().orElse(null);
+    private Optional<CompactedPartition> compacted(TopicIdPartition id, HostedPartition replica) {
+        PartitionLog log = replica.log().orElse(null);
         CompactionPolicy policy =
                 applied.topic(id.topicId())
                         .filter(topic -> id.partition() < topic.partitions().size())
@@ -324,11 +337,11 @@ public final class PartitionRegistry implements AutoCloseable {
             return Optional.empty();
         }
         CleanupPlan plan =
-                holds.planCompaction(log, here.state().watermark().offset(), here.leader());
+                holds.planCompaction(log, replica.state().watermark().offset(), replica.leader());
         plan.checkAllows(plan.end(), id);
         return Optional.of(
                 new CompactedPartition(
-                        here.name(),
+                        replica.name(),
                         log,
                         plan.keepsTombstones() ? policy.keepingTombstones() : policy,
                         plan.end()));
@@ -340,13 +353,13 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     private void apply(MetadataDelta delta) {
-        if (!guard.accepts(delta)) {
+        if (!rollbackGuard.accepts(delta)) {
             return;
         }
         applied = delta.after();
-        begin();
+        maybeEnableRoles();
         ReplicaChanges changes = new ReplicaChanges(delta, nodeId);
-        if (begun) {
+        if (rolesEnabled) {
             changes.deleted()
                     .forEach(id -> remove(id, Routing.topicGone(delta.before(), id.topicId())));
         }
@@ -355,24 +368,24 @@ public final class PartitionRegistry implements AutoCloseable {
             hosted.entrySet().stream()
                     .filter(entry -> changes.changesBrokerOf(entry.getKey()))
                     .forEach(entry -> reapply(entry.getKey(), entry.getValue()));
-            memories.brokersChanged(around.clock().nanoTime());
+            checkpoints.brokersChanged(context.clock().nanoTime());
         }
-        memories.listNew(hosted, applied);
+        checkpoints.listNew(hosted, applied);
         deleteStrays();
     }
 
     /**
-     * From the first image on that shows this process as registered, replicas have roles and may be
-     * deleted (rule 33). One of before may name the process that was here last as a leader while
-     * others lead by now, or not know of a replica that came back. Logs are opened meanwhile, but
-     * none is made: a voter goes through the images of long ago, with topics that are no more.
+     * Enables roles and deletions at the first image that shows this process as registered (rule
+     * 33). An earlier image may name the previous process as leader although another node leads
+     * now, or may lack a replica that was assigned here again. Until then, existing logs are opened
+     * but none is created, because a voter replays old images with topics that no longer exist.
      */
-    private void begin() {
-        if (begun || !showsThisProcess() || !guard.admits(applied, hosted)) {
+    private void maybeEnableRoles() {
+        if (rolesEnabled || !showsThisProcess() || !rollbackGuard.admits(applied, hosted)) {
             return;
         }
-        begun = true;
-        store.setPreexisting(memories.storedEarlier(applied));
+        rolesEnabled = true;
+        store.setPreexisting(checkpoints.storedEarlier(applied));
         for (TopicIdPartition id : List.copyOf(hosted.keySet())) {
             if (applied.topic(id.topicId()).isEmpty()) {
                 remove(id, Routing.topicGone(applied, id.topicId()));
@@ -388,10 +401,10 @@ public final class PartitionRegistry implements AutoCloseable {
                         .isPresent();
     }
 
-    /** Tells a partition what the image says of it and of the brokers around it. */
-    private void reapply(TopicIdPartition id, HostedPartition here) {
-        if (hosted.get(id) == here) {
-            applied.topic(id.topicId()).ifPresent(topic -> follow(id, here, topic));
+    /** Applies the current image to a replica again, if it is still hosted. */
+    private void reapply(TopicIdPartition id, HostedPartition replica) {
+        if (hosted.get(id) == replica) {
+            applied.topic(id.topicId()).ifPresent(topic -> updateReplica(id, replica, topic));
         }
     }
 
@@ -404,112 +417,114 @@ public final class PartitionRegistry implements AutoCloseable {
     private void applyPartition(TopicImage topic, int i) {
         TopicIdPartition id = new TopicIdPartition(topic.id(), i);
         boolean assigned = topic.partitions().get(i).replicas().contains(nodeId);
-        HostedPartition here = hosted.get(id);
-        if (here == null) {
-            if (assigned && (begun || found.contains(id))) {
-                host(id, topic);
+        HostedPartition replica = hosted.get(id);
+        if (replica == null) {
+            if (assigned && (rolesEnabled || logsAtStartup.contains(id))) {
+                addReplica(id, topic);
             }
         } else if (assigned) {
-            follow(id, here, topic);
-        } else if (begun) {
+            updateReplica(id, replica, topic);
+        } else if (rolesEnabled) {
             remove(id, routing.elsewhere(topic, i));
         }
     }
 
-    private void host(TopicIdPartition id, TopicImage topic) {
+    private void addReplica(TopicIdPartition id, TopicImage topic) {
         CompletableFuture<?> deleted = deletions.end(id);
-        HostedPartition here =
+        HostedPartition replica =
                 new HostedPartition(
                         new TopicPartition(topic.name(), id.partition()),
-                        around,
-                        begun ? memories.listedAfter(deleted, id, topic) : deleted,
-                        memories.claim(id),
+                        context,
+                        rolesEnabled ? checkpoints.listedAfter(deleted, id, topic) : deleted,
+                        checkpoints.claim(id),
                         tiers.apply(id));
-        hosted.put(id, here);
-        open(id, here, topic);
+        hosted.put(id, replica);
+        open(id, replica, topic);
     }
 
-    private void open(TopicIdPartition id, HostedPartition here, TopicImage topic) {
+    private void open(TopicIdPartition id, HostedPartition replica, TopicImage topic) {
         LogConfig config = defaults.logConfig(topic, applied);
-        Executor thread = found.contains(id) ? fileThreads : fileThreads.forNewLogs();
+        Executor thread = logsAtStartup.contains(id) ? fileThreads : fileThreads.forNewLogs();
         CompletableFuture<PartitionLog> opening =
-                here.files().thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
-        here.filesBusyUntil(opening.exceptionally(failure -> null));
+                replica.files()
+                        .thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
+        replica.filesBusyUntil(opening.exceptionally(failure -> null));
         CompletableFuture<?> unused =
                 opening.whenComplete(
                         (log, failure) ->
-                                loop.submit(() -> opened(id, here, log, config, failure)));
+                                loop.submit(() -> onOpened(id, replica, log, config, failure)));
     }
 
-    private void opened(
+    private void onOpened(
             TopicIdPartition id,
-            HostedPartition here,
+            HostedPartition replica,
             @Nullable PartitionLog log,
             LogConfig config,
             @Nullable Throwable failure) {
-        if (hosted.get(id) != here) {
+        if (hosted.get(id) != replica) {
             return;
         }
         if (log == null) {
-            openFailed(id, here, Causes.rejection(failure));
+            onOpenFailed(id, replica, Causes.rejection(failure));
             return;
         }
-        here.opened(log, config);
-        if (begun) {
-            guard.checkEpoch(log, applied);
+        replica.opened(log, config);
+        if (rolesEnabled) {
+            rollbackGuard.checkEpoch(log, applied);
             // At once: after a crash, a new log that no save lists could only be set aside.
             saveSeenMetadata();
         }
-        reapply(id, here);
+        reapply(id, replica);
     }
 
-    private void openFailed(TopicIdPartition id, HostedPartition here, RejectedException reason) {
-        here.openFailed(reason);
+    private void onOpenFailed(
+            TopicIdPartition id, HostedPartition replica, RejectedException reason) {
+        replica.openFailed(reason);
         if (reason.code() != ErrorCode.DISK_FULL) {
             LOGGER.error(
                     "Cannot open log, partition is unavailable partition={} reason={}",
-                    here.name(),
+                    replica.name(),
                     reason.getMessage());
             return;
         }
         LOGGER.warn(
                 "Could not open log, retrying in {} s partition={} reason={}",
                 OPEN_RETRY.toSeconds(),
-                here.name(),
+                replica.name(),
                 reason.getMessage());
         loop.schedule(
                 OPEN_RETRY,
                 () -> {
-                    if (hosted.get(id) == here) {
-                        applied.topic(id.topicId()).ifPresent(topic -> open(id, here, topic));
+                    if (hosted.get(id) == replica) {
+                        applied.topic(id.topicId()).ifPresent(topic -> open(id, replica, topic));
                     }
                 });
     }
 
-    private void follow(TopicIdPartition id, HostedPartition here, TopicImage topic) {
-        here.configure(defaults.logConfig(topic, applied));
-        if (!begun || guard.hasRefused()) {
+    private void updateReplica(TopicIdPartition id, HostedPartition replica, TopicImage topic) {
+        replica.configure(defaults.logConfig(topic, applied));
+        if (!rolesEnabled || rollbackGuard.hasRefused()) {
             return;
         }
-        Roles.Word word = new Roles.Word(applied, controllerLost);
-        boolean needed = roles.give(id, here, topic, filesOf(id, here), word);
-        if (!needed && here.mayBeginAnew()) {
-            LOGGER.warn("Cannot open replica, fetching it again partition={}", here.name());
-            here.filesBusyUntil(
-                    here.files()
+        Roles.Word roleContext = new Roles.Word(applied, controllerLost);
+        boolean needed = roles.give(id, replica, topic, filesOf(id, replica), roleContext);
+        if (!needed && replica.mayBeginAnew()) {
+            LOGGER.warn("Cannot open replica, fetching it again partition={}", replica.name());
+            replica.filesBusyUntil(
+                    replica.files()
                             .thenRunAsync(() -> store.setAsideDamaged(id), fileThreads)
                             .exceptionally(Bugs.orSkip("Failed to set a replica aside")));
-            open(id, here, topic);
+            open(id, replica, topic);
         }
     }
 
-    private FollowerFiles filesOf(TopicIdPartition id, HostedPartition here) {
+    private FollowerFiles filesOf(TopicIdPartition id, HostedPartition replica) {
         return new ReplicaFiles(
-                here,
+                replica,
                 loop,
                 fileThreads,
-                () -> hosted.get(id) == here,
-                () -> reapply(id, here),
+                () -> hosted.get(id) == replica,
+                () -> reapply(id, replica),
                 () -> recreate(id));
     }
 
@@ -523,21 +538,21 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /** Ends the role and deletes the log. */
     private void remove(TopicIdPartition id, RejectedException reason) {
-        HostedPartition here = hosted.remove(id);
-        if (here != null) {
-            here.close(reason);
-            deletions.delete(id, here.files());
+        HostedPartition replica = hosted.remove(id);
+        if (replica != null) {
+            replica.close(reason);
+            deletions.delete(id, replica.files());
         }
     }
 
     private void deleteStrays() {
-        if (begun && !straysDeleted && showsThisProcess()) {
+        if (rolesEnabled && !straysDeleted && showsThisProcess()) {
             straysDeleted = true;
-            deletions.removeAllBut(hosted.keySet(), guard::explains);
+            deletions.removeAllBut(hosted.keySet(), rollbackGuard::explains);
         }
     }
 
-    /** Leads nothing any more, finishes the work on files. The log store stays open. */
+    /** Ends all roles and waits for pending file work. The log store stays open. */
     @Override
     public void close() {
         try {
@@ -548,10 +563,10 @@ public final class PartitionRegistry implements AutoCloseable {
         loop.close();
         RejectedException stopping =
                 new RejectedException(ErrorCode.NOT_READY, "node " + nodeId + " is stopping");
-        hosted.values().forEach(here -> here.close(stopping));
-        if (begun) {
-            memories.close(hosted, applied);
-            guard.close(applied, deletions.withPending(hosted.keySet()));
+        hosted.values().forEach(replica -> replica.close(stopping));
+        if (rolesEnabled) {
+            checkpoints.close(hosted, applied);
+            rollbackGuard.close(applied, deletions.withPending(hosted.keySet()));
         }
         hosted.clear();
         fileThreads.close();

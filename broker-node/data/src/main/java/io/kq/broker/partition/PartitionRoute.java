@@ -1,4 +1,4 @@
 package io.kq.broker.partition;
 
-/** Where a partition's requests go: its leader is here, or on another node. */
+/** A partition's leader, which is either on this node or on another. */
 public sealed interface PartitionRoute permits PartitionLeader, RemoteLeader {}

@@ -3,8 +3,8 @@ package io.kq.broker.partition;
 import io.kq.protocol.RejectedException;
 
 /**
- * Told when a partition has more to read, or is no longer served here. Any thread, never under a
- * partition's lock; must be short and must not block.
+ * Notified when a partition has more to read, or is no longer served here. Any thread, never under
+ * a partition's lock; must be short and must not block.
  */
 public interface PartitionWatcher {
 

@@ -32,9 +32,9 @@ final class PendingDeletions {
     }
 
     /**
-     * The result; it fails with an unknown outcome unless {@link #settle} completes it in time. A
-     * comparison of logs would undo the deletion of a leader that has failed to save its mark (rule
-     * 45), so that is saved first, in the space that the deletion has freed. Blocking in that case.
+     * Adds a deletion. Its result fails with an unknown outcome unless {@link #settle} completes it
+     * in time. If the leader has failed to save its history mark, a log comparison would undo the
+     * deletion (rule 45). This then blocks to save the mark first, in the space that was freed.
      */
     CompletableFuture<Long> add(long logStartOffset, LogHistory history) {
         try {

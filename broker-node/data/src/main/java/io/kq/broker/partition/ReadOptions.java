@@ -3,9 +3,9 @@ package io.kq.broker.partition;
 /**
  * Which replicas a consumer accepts besides the leader.
  *
- * @param rack an in-sync follower in this rack; empty: none
- * @param direct it goes to another node itself when told to, and is never forwarded
- * @param allowsStale a {@link ReadSource#STALE} one
+ * @param rack an in-sync follower in this rack may serve it; empty for none
+ * @param direct the consumer follows redirects itself, and is never forwarded
+ * @param allowsStale a {@link ReadSource#STALE} replica may serve it
  */
 public record ReadOptions(String rack, boolean direct, boolean allowsStale) {
 

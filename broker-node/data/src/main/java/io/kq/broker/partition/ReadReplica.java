@@ -22,7 +22,7 @@ public final class ReadReplica implements ReadRoute {
     /** Guarded by this. */
     private @Nullable RejectedException ended;
 
-    /** Of a follower: as its leader last sent it. */
+    /** On a follower, the last high watermark that its leader sent. */
     private volatile long leaderHighWatermark;
 
     ReadReplica(TopicPartition partition, int leaderEpoch, LeaderLog reads) {
@@ -49,9 +49,9 @@ public final class ReadReplica implements ReadRoute {
     }
 
     /**
-     * Tells {@code watcher} of data and of the end, until it is removed.
+     * Registers a watcher, which is notified of new records and of the end of this role.
      *
-     * @throws RejectedException the reason of the end, if that was before
+     * @throws RejectedException if the role has already ended
      */
     public synchronized void addWatcher(PartitionWatcher watcher) {
         if (ended != null) {
@@ -60,7 +60,10 @@ public final class ReadReplica implements ReadRoute {
         watchers.add(watcher);
     }
 
-    /** Wakes the watchers when a read that has missed should be repeated. False: that is now. */
+    /**
+     * Wakes the watchers when the remote data that a read missed is ready. Returns false if the
+     * read can be retried at once.
+     */
     public boolean wakesAfter(RemoteMissException miss) {
         return miss.await(onDownload);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * A partition's leader on another node.
  *
- * @param clientAddress {@code host:port} of its client listener; empty: not known
+ * @param clientAddress {@code host:port} of its client listener; empty if unknown
  * @param standIns replicas that a read may go to if the leader is unreachable (rule 44), the best
  *     first. With any, {@code nodeId} may be negative: the partition has no leader
  */
@@ -26,7 +26,7 @@ public record RemoteLeader(
         return new RemoteLeader(partition, replica, leaderEpoch, "", List.of());
     }
 
-    /** The answer to those who are to go there themselves. */
+    /** The error that redirects a client to the leader: NOT_LEADER, or NO_LEADER without one. */
     public RejectedException notLeader() {
         if (nodeId < 0) {
             return Routing.noLeader(partition.topic(), partition.partition());

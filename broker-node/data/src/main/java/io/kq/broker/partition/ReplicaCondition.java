@@ -8,7 +8,7 @@ public enum ReplicaCondition {
     OPEN,
     /** Its log could not be opened, or is damaged. */
     FAILED,
-    /** It met a bug, and is out of service until the node restarts. Its files are kept. */
+    /** It hit a bug, and is out of service until the node restarts. Its files are kept. */
     STOPPED,
     /** It stopped replicating because following its leader would truncate committed records. */
     HALTED

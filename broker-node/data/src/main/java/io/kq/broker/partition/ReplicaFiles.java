@@ -14,11 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of one replica. Work on them is done in order, on the file threads.
+ * Runs the blocking file work of one replica on the file threads, one task at a time and in order.
  *
- * @param loop the registry's
- * @param isHosted whether the replica is still the registry's; asked on the loop
- * @param afterWork runs on the loop after each piece of work
+ * @param here the replica
+ * @param loop the registry's event loop
+ * @param isHosted whether the registry still hosts the replica; called on the loop
+ * @param afterWork runs on the loop after each task
  * @param recreate deletes the log and opens an empty one; blocks
  */
 record ReplicaFiles(
@@ -71,9 +72,9 @@ record ReplicaFiles(
 
     @Override
     public PartitionLog restart(long startOffset, Optional<ProducerSnapshot> producers) {
-        PartitionLog begun = recreate.get();
+        PartitionLog newLog = recreate.get();
         producers.ifPresentOrElse(
-                known -> begun.tiering().beginAt(known), () -> begun.beginAt(startOffset));
-        return begun;
+                snapshot -> newLog.tiering().beginAt(snapshot), () -> newLog.beginAt(startOffset));
+        return newLog;
     }
 }

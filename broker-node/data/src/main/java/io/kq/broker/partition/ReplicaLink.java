@@ -3,32 +3,29 @@ package io.kq.broker.partition;
 import io.kq.protocol.RejectedException;
 
 /**
- * One subscription of a follower, as its leader reaches it. Any thread, never under a partition's
- * lock; must be short and must not block.
+ * The callbacks through which a leader drives one follower's subscription. They run on any thread,
+ * never under a partition lock, and must be short and must not block.
  */
 public interface ReplicaLink {
 
-    /** The leader's log contains the follower's: it is to be pushed from {@code fromOffset} on. */
+    /** The subscription is accepted. The log is to be pushed from {@code fromOffset}. */
     void onTaken(long fromOffset);
 
-    /** There are more records. What is told with them is how far records are committed. */
+    /** New records were appended. The high watermark is sent with them. */
     void onAppended();
 
-    /**
-     * More records are committed than some time ago, or the log begins later: to be told even if
-     * there is no record to tell it with.
-     */
+    /** The high watermark or the log start advanced, and must be sent even without records. */
     void onWatermarksMoved();
 
     /**
-     * The follower's log is another one from some point on; this was the subscription's last word.
+     * The follower's log diverges from the leader's. This ends the subscription.
      *
-     * @param epoch the largest in the leader's log that is not above the follower's last one
-     * @param endOffset where it ends
+     * @param epoch the largest epoch in the leader's log that is not above the follower's last one
+     * @param endOffset the end of that epoch in the leader's log
      */
     void onDiverged(int epoch, long endOffset);
 
-    /** The subscription is over, or was not taken. */
+    /** The subscription has ended, or was rejected. */
     void onEnded(RejectedException reason);
 
     /** Whether consumers read from the follower, and so wait for its high watermark. */

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The followers that a leader pushes to, one subscription each. Woken for each append, changed
- * seldom: an array that is copied on change, under the partition's lock, and read without one.
+ * A leader's follower subscriptions, at most one per follower. They are notified on every append
+ * and change rarely, so they are a copy-on-write array: written under the partition lock, and read
+ * without it.
  */
 final class ReplicaLinks {
 
@@ -29,19 +30,17 @@ final class ReplicaLinks {
     private final int leaderEpoch;
     private volatile Entry[] entries = NONE;
 
-    /** There is no other replica. */
-    private volatile boolean none;
+    private volatile boolean singleReplica;
 
-    /** With one member of the ISR less nothing could be committed. */
-    private volatile boolean few;
+    /** The ISR is at or below min ISR, so nothing could be committed without this leader. */
+    private volatile boolean atMinIsr;
 
-    /** At the last tick, and of its thread. */
+    /** The high watermark at the last {@link #tick}. Confined to the thread that calls it. */
     private long highWatermark;
 
-    /** What each follower has to read in this epoch to keep its distance from the log's end. */
+    /** The bytes appended in this epoch, which a follower must copy to keep its lag constant. */
     private final AtomicLong appendedBytes = new AtomicLong();
 
-    /** Of a leader of {@code partition} in {@code leaderEpoch}. */
     ReplicaLinks(TopicPartition partition, int leaderEpoch) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
@@ -60,24 +59,25 @@ final class ReplicaLinks {
         return false;
     }
 
-    /** There is no other replica, subscribed or not: nothing to be asked of a controller. */
+    /** Whether the leader is the only replica, so that the ISR never needs a proposal. */
     boolean areNone() {
-        return none;
+        return singleReplica;
     }
 
     void isrChanged(IsrView isr) {
-        none = isr.replicas().size() == 1;
-        few = isr.committed().size() <= isr.minimum();
+        singleReplica = isr.replicas().size() == 1;
+        atMinIsr = isr.committed().size() <= isr.minimum();
     }
 
-    /** What the core said to a subscription; {@code link} is told when the turn ends. */
-    void answer(LeaderEffect effect, ReplicaSubscription asked, ReplicaLink link, Turn turn) {
+    /** Applies the core's response to a subscription. {@link Turn#end} notifies {@code link}. */
+    void answer(
+            LeaderEffect effect, ReplicaSubscription subscription, ReplicaLink link, Turn turn) {
         if (effect instanceof Push push) {
-            endOlder(asked.replica(), turn);
-            add(asked, link);
+            endPrevious(subscription.replica(), turn);
+            add(subscription, link);
             turn.then(() -> link.onTaken(push.fromOffset()));
         } else if (effect instanceof TellDiverged diverged) {
-            endOlder(asked.replica(), turn);
+            endPrevious(subscription.replica(), turn);
             turn.then(() -> link.onDiverged(diverged.epoch(), diverged.endOffset()));
         } else if (effect instanceof Refuse refuse) {
             RejectedException reason = Refusals.of(refuse.reason(), partition, leaderEpoch);
@@ -85,7 +85,7 @@ final class ReplicaLinks {
         }
     }
 
-    private void endOlder(int replica, Turn turn) {
+    private void endPrevious(int replica, Turn turn) {
         ReplicaLink older = remove(replica);
         if (older != null) {
             RejectedException reason =
@@ -96,7 +96,7 @@ final class ReplicaLinks {
         }
     }
 
-    /** The core ends a subscription; its link is told when the turn ends. */
+    /** Removes a subscription that the core has ended. {@link Turn#end} notifies its link. */
     void end(Refuse refuse, Turn turn) {
         ReplicaLink link = remove(refuse.replica(), refuse.generation());
         if (link != null) {
@@ -105,13 +105,18 @@ final class ReplicaLinks {
         }
     }
 
-    private void add(ReplicaSubscription asked, ReplicaLink link) {
+    private void add(ReplicaSubscription subscription, ReplicaLink link) {
         List<Entry> all = new ArrayList<>(List.of(entries));
-        all.add(new Entry(asked.replica(), asked.brokerEpoch(), asked.generation(), link));
+        all.add(
+                new Entry(
+                        subscription.replica(),
+                        subscription.brokerEpoch(),
+                        subscription.generation(),
+                        link));
         entries = all.toArray(NONE);
     }
 
-    /** Takes out one subscription; what that is to the core. Null if it is over already. */
+    /** Removes a subscription, and returns the input for the core. Null if it has already ended. */
     @Nullable Unsubscribed remove(ReplicaLink link) {
         for (Entry entry : entries) {
             if (entry.link() == link) {
@@ -131,7 +136,7 @@ final class ReplicaLinks {
         return null;
     }
 
-    /** Takes out one subscription; null if it is over already. */
+    /** Removes a subscription, and returns its link. Null if it has already ended. */
     @Nullable ReplicaLink remove(int replica, long generation) {
         for (Entry entry : entries) {
             if (entry.replica() == replica && entry.generation() == generation) {
@@ -141,14 +146,14 @@ final class ReplicaLinks {
         return null;
     }
 
-    private ReplicaLink remove(Entry gone) {
+    private ReplicaLink remove(Entry removed) {
         List<Entry> rest = new ArrayList<>(List.of(entries));
-        rest.remove(gone);
+        rest.remove(removed);
         entries = rest.toArray(NONE);
-        return gone.link();
+        return removed.link();
     }
 
-    /** Forgets all and returns them. */
+    /** Removes all subscriptions, and returns their links. */
     List<ReplicaLink> close() {
         List<ReplicaLink> all = new ArrayList<>();
         for (Entry entry : entries) {
@@ -170,9 +175,9 @@ final class ReplicaLinks {
     }
 
     void onAppended() {
-        Entry[] now = entries;
-        for (int i = 0; i < now.length; i++) {
-            now[i].link().onAppended();
+        Entry[] current = entries;
+        for (int i = 0; i < current.length; i++) {
+            current[i].link().onAppended();
         }
     }
 
@@ -183,21 +188,22 @@ final class ReplicaLinks {
     }
 
     /**
-     * Told at once only to a follower with consumers, and where the next leader could not find out
-     * by itself, and its readers would wait until enough replicas are back.
+     * Sends a new high watermark at once in two cases: the follower has consumers, or the ISR is at
+     * or below min ISR. In the second, the next leader could not work it out, and its consumers
+     * would wait until enough replicas are back.
      */
     void onCommitted() {
-        Entry[] now = entries;
-        for (int i = 0; i < now.length; i++) {
-            if (few || now[i].link().hasConsumers()) {
-                now[i].link().onWatermarksMoved();
+        Entry[] current = entries;
+        for (int i = 0; i < current.length; i++) {
+            if (atMinIsr || current[i].link().hasConsumers()) {
+                current[i].link().onWatermarksMoved();
             }
         }
     }
 
     /**
-     * Where records come all the time, followers hear with each how far the ones before are
-     * committed. What was committed last is told here.
+     * Sends a high watermark that has changed since the last tick. It normally travels with the
+     * next records, but none may follow.
      */
     void tick(long committedEnd) {
         if (committedEnd != highWatermark) {

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link ReplicaMemory} of this node's replicas current and saves it in the background.
- * What it saves also tells the next process which replicas may be in an offline data directory. On
- * the registry's loop.
+ * Writes the replication checkpoint, which holds a {@link ReplicaMemory} for each replicated
+ * partition on this node. The checkpoint also tells the next process which replicas may be in an
+ * offline data directory. Runs on the registry's event loop, and saves in the background.
  */
 final class ReplicaMemories {
 
@@ -37,14 +37,14 @@ final class ReplicaMemories {
     /** What the previous process saved, until a replica claims it. */
     private final Map<TopicIdPartition, ReplicaMemory> unclaimed;
 
-    /** What the store has; empty if nothing valid. Written by one save at a time. */
+    /** The stored checkpoint; empty if there is no valid one. Written by one save at a time. */
     private volatile Optional<Map<TopicIdPartition, ReplicaMemory>> saved;
 
-    /** Only then can the next process start without one of them. */
+    /** Only a node with several data directories can start while one of them is offline. */
     private final boolean severalDirectories;
 
     /** Completed by the next save; null unless a new log waits for that. */
-    private @Nullable CompletableFuture<Void> listing;
+    private @Nullable CompletableFuture<Void> nextSave;
 
     private CompletableFuture<?> saving = CompletableFuture.completedFuture(null);
     private long dueNanos;
@@ -97,32 +97,34 @@ final class ReplicaMemories {
     /**
      * When the log of a new replica may be created: after {@code earlier}, and after a save that
      * lists it. Otherwise a process that starts without the log's directory would create it again.
-     * A save that fails does not hold it back.
+     * A failed save does not delay it.
      */
     CompletableFuture<?> listedAfter(
             CompletableFuture<?> earlier, TopicIdPartition id, TopicImage topic) {
         boolean listed = saving.isDone() && saved.orElse(Map.of()).containsKey(id);
-        if (listed || !severalDirectories || !isKept(topic.partitions().get(id.partition()))) {
+        if (listed
+                || !severalDirectories
+                || !isReplicated(topic.partitions().get(id.partition()))) {
             return earlier;
         }
-        if (listing == null) {
-            listing = new CompletableFuture<>();
+        if (nextSave == null) {
+            nextSave = new CompletableFuture<>();
         }
-        return CompletableFuture.allOf(earlier, listing);
+        return CompletableFuture.allOf(earlier, nextSave);
     }
 
     /** Saves if a new log waits for it. While a save is in progress, the next tick does. */
     void listNew(Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
-        CompletableFuture<Void> waiting = listing;
+        CompletableFuture<Void> waiting = nextSave;
         if (waiting != null && saving.isDone()) {
-            listing = null;
+            nextSave = null;
             startSave(hosted, image);
             CompletableFuture<?> unused =
                     saving.whenComplete((done, failure) -> waiting.complete(null));
         }
     }
 
-    /** An outage is worth saving at once: it spares the next election a wait for that broker. */
+    /** Saves at the next tick: a recorded outage spares an election the wait for that broker. */
     void brokersChanged(long nowNanos) {
         dueNanos = nowNanos;
     }
@@ -151,20 +153,20 @@ final class ReplicaMemories {
             Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
         Map<TopicIdPartition, ReplicaMemory> current = new HashMap<>();
         hosted.forEach(
-                (id, here) -> {
+                (id, replica) -> {
                     PartitionImage partition =
                             image.topic(id.topicId())
                                     .map(topic -> topic.partitions().get(id.partition()))
                                     .orElse(null);
-                    if (partition != null && isKept(partition)) {
-                        current.put(id, here.remember(nodeId, partition, image));
+                    if (partition != null && isReplicated(partition)) {
+                        current.put(id, replica.remember(nodeId, partition, image));
                     }
                 });
         return current;
     }
 
     /** A single replica is never compared with another, nor truncated by one. */
-    private static boolean isKept(PartitionImage partition) {
+    private static boolean isReplicated(PartitionImage partition) {
         return partition.replicas().size() > 1;
     }
 

@@ -24,31 +24,31 @@ final class ReplicaReports {
     /**
      * Empty while the log is being opened or changed. Blocking: may sync it, and reads its epochs.
      */
-    static Optional<ReplicaReport> of(@Nullable HostedPartition here) {
-        if (here == null) {
+    static Optional<ReplicaReport> of(@Nullable HostedPartition replica) {
+        if (replica == null) {
             return Optional.empty();
         }
-        int leaderEpoch = here.leaderEpoch();
-        return describe(here).map(report -> report.madeIn(leaderEpoch));
+        int leaderEpoch = replica.leaderEpoch();
+        return describe(replica).map(report -> report.madeIn(leaderEpoch));
     }
 
-    private static Optional<ReplicaReport> describe(HostedPartition here) {
-        if (here.isChangingLog()) {
+    private static Optional<ReplicaReport> describe(HostedPartition replica) {
+        if (replica.isChangingLog()) {
             // By the time of the election the report would be of a log that no longer exists.
             return Optional.empty();
         }
-        ReplicaState state = here.state();
+        ReplicaState state = replica.state();
         ReplicaReport unreadable = state.reportUnreadable();
-        PartitionLog log = here.log().orElse(null);
+        PartitionLog log = replica.log().orElse(null);
         if (log == null) {
-            return here.hasFailed() ? Optional.of(unreadable) : Optional.empty();
+            return replica.hasFailed() ? Optional.of(unreadable) : Optional.empty();
         }
         if (log.damage().isPresent() || log.breaker().isTripped()) {
             return Optional.of(unreadable);
         }
         try {
             // Its election makes it the only member of the ISR, whose records must be on the disk.
-            if (here.syncsEachWrite()
+            if (replica.syncsEachWrite()
                     && log.isWritable()
                     && log.durableEndOffset() < log.logEndOffset()) {
                 log.flush();

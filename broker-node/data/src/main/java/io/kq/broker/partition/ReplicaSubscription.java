@@ -1,14 +1,14 @@
 package io.kq.broker.partition;
 
 /**
- * A follower asks for its leader's log from its own end on.
+ * A follower's request to replicate the leader's log from its own log end.
  *
- * @param replica the follower's node
- * @param brokerEpoch of its incarnation
- * @param generation grows with each subscription of an incarnation
- * @param leaderEpoch the epoch in which it follows
- * @param endOffset where its log ends
- * @param lastEpoch of its last batch, -1 if it has none
+ * @param replica the follower's node id
+ * @param brokerEpoch the follower's broker epoch
+ * @param generation increases with each subscription of one incarnation of the follower
+ * @param leaderEpoch the follower's current leader epoch
+ * @param endOffset the follower's log end offset
+ * @param lastEpoch the leader epoch of its last batch, or -1 if it has none
  */
 public record ReplicaSubscription(
         int replica,
@@ -19,7 +19,7 @@ public record ReplicaSubscription(
         int lastEpoch) {
 
     /**
-     * Refuses what no log can be.
+     * Rejects an impossible log end.
      *
      * @throws IllegalArgumentException an end below 0, or an epoch below -1
      */

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the replicas here the roles that an image says: to lead, to follow, or, for one whose log
- * cannot be had, to say so to those who count on it. On the registry's loop.
+ * Makes each local replica a leader or a follower, as the metadata image says. A replica whose log
+ * has failed instead hands over its leadership or reports the failure to its leader (rule 38). Runs
+ * on the registry's event loop.
  */
 final class Roles {
 
@@ -35,57 +36,60 @@ final class Roles {
         this.proposals = proposals;
     }
 
-    /** What an image says, and to whom. */
+    /** The image to apply, and whether this node has lost contact with the controllers. */
     record Word(MetadataImage image, boolean controllerLost) {}
 
     /**
-     * Gives a replica its role, or tells it news of the one it has.
+     * Changes a replica's role, or updates its current role from the image.
      *
-     * @return false: nobody needs its log, which cannot be had; it may be fetched anew
+     * @return false if its log has failed and is not needed, so that it may be fetched again
      */
     boolean give(
             TopicIdPartition id,
-            HostedPartition here,
+            HostedPartition replica,
             TopicImage topic,
             FollowerFiles files,
-            Word word) {
+            Word context) {
         PartitionImage partition = topic.partitions().get(id.partition());
         if (!partition.replicas().contains(nodeId)) {
             return true;
         }
-        here.setLeaderEpoch(partition.leaderEpoch());
-        if (here.hasFailed()) {
-            return isNeeded(id, here, topic, word);
+        replica.setLeaderEpoch(partition.leaderEpoch());
+        if (replica.hasFailed()) {
+            return handleFailedReplica(id, replica, topic, context);
         }
-        RejectedException elsewhere = routing.elsewhere(topic, id.partition());
-        here.standIn().setInIsr(partition.isr().contains(nodeId));
-        here.takeRole(
+        RejectedException notLeader = routing.elsewhere(topic, id.partition());
+        replica.standIn().setInIsr(partition.isr().contains(nodeId));
+        replica.takeRole(
                 partition,
-                () -> IsrViews.of(topic, partition, word.image()),
+                () -> IsrViews.of(topic, partition, context.image()),
                 files,
-                elsewhere,
-                word.image().cluster().metadataVersion());
-        here.controllerReach(word.controllerLost());
+                notLeader,
+                context.image().cluster().metadataVersion());
+        replica.controllerReach(context.controllerLost());
         return true;
     }
 
-    /** What it was the last to have stays as it is: others have to do without it before. */
-    private boolean isNeeded(
-            TopicIdPartition id, HostedPartition here, TopicImage topic, Word word) {
+    /**
+     * Handles a failed replica. Its log is kept until the partition has a leader and no longer
+     * counts on this replica, because it may be the last copy.
+     */
+    private boolean handleFailedReplica(
+            TopicIdPartition id, HostedPartition replica, TopicImage topic, Word context) {
         PartitionImage partition = topic.partitions().get(id.partition());
         FailedRole role = FailedRole.of(nodeId, partition);
         if (role == FailedRole.REPORT_FAILURE) {
-            here.failureReport().send(RoleChange.leaderToFollow(nodeId, partition), id);
+            replica.failureReport().send(RoleChange.leaderToFollow(nodeId, partition), id);
         } else {
-            here.failureReport().end();
+            replica.failureReport().end();
         }
         if (role == FailedRole.HAND_OVER) {
-            handOver(id, topic, partition, word.image());
+            handOver(id, topic, partition, context.image());
         }
         return role != FailedRole.FETCH_AGAIN;
     }
 
-    /** Proposes an ISR without this node, which leads and cannot (rule 31). */
+    /** Proposes an ISR without this node, which is elected but cannot lead (rule 31). */
     private void handOver(
             TopicIdPartition id, TopicImage topic, PartitionImage partition, MetadataImage image) {
         List<IsrProposal.Member> others = new ArrayList<>();
@@ -114,8 +118,8 @@ final class Roles {
     }
 
     /**
-     * Whether a damaged copy is not needed any more: its successor is in sync, or the partition has
-     * left this node. After an unclean election it may have the only copy of some records.
+     * Whether a damaged copy is not needed any more: its replacement is in sync, or the partition
+     * has left this node. After an unclean election it may have the only copy of some records.
      */
     boolean isReplaced(TopicIdPartition id, MetadataImage image) {
         return image.topic(id.topicId())

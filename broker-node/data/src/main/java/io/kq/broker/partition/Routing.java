@@ -34,7 +34,7 @@ final class Routing {
         return route(image, topicOf(image, topicName, index, topicId), index);
     }
 
-    /** The topic, if it has this id and this partition. */
+    /** Returns the topic, or throws unless it exists with this id and this partition. */
     static TopicImage topicOf(
             MetadataImage image, String topicName, int index, @Nullable UUID topicId) {
         TopicImage topic = image.topics().get(topicName);
@@ -66,7 +66,7 @@ final class Routing {
     PartitionRoute route(MetadataImage image, TopicImage topic, int index) {
         PartitionImage partition = topic.partitions().get(index);
         if (partition.leader() == nodeId) {
-            return here(new TopicIdPartition(topic.id(), index));
+            return localLeader(new TopicIdPartition(topic.id(), index));
         }
         if (!partition.hasLeader()) {
             throw noLeader(topic.name(), index);
@@ -80,18 +80,18 @@ final class Routing {
                     ErrorCode.PARTITION_NOT_FOUND,
                     "node " + nodeId + " does not host a replica of " + partition);
         }
-        return here(partition);
+        return localLeader(partition);
     }
 
-    private PartitionLeader here(TopicIdPartition id) {
-        HostedPartition here = hosted.get(id);
-        if (here == null) {
+    private PartitionLeader localLeader(TopicIdPartition id) {
+        HostedPartition replica = hosted.get(id);
+        if (replica == null) {
             throw new RejectedException(
                     ErrorCode.NOT_READY, "node " + nodeId + " is about to open its log of " + id);
         }
-        PartitionLeader leader = here.leader();
+        PartitionLeader leader = replica.leader();
         if (leader == null) {
-            throw here.unavailable();
+            throw replica.unavailable();
         }
         return leader;
     }
@@ -106,7 +106,7 @@ final class Routing {
                 name, leader, partition.leaderEpoch(), clientAddress(image, leader), standIns);
     }
 
-    /** {@code host:port} of a broker's default client listener; empty: not known. */
+    /** {@code host:port} of a broker's default client listener; empty if unknown. */
     static String clientAddress(MetadataImage image, int brokerId) {
         return image.broker(brokerId)
                 .flatMap(broker -> broker.endpoint(BrokerImage.CLIENT_LISTENER))
@@ -136,7 +136,7 @@ final class Routing {
                 .orElse(unknown);
     }
 
-    /** Why a leader here steps down when {@code topic} says who leads now. */
+    /** The error for a replica here that does not lead: NOT_LEADER, or NO_LEADER without one. */
     RejectedException elsewhere(TopicImage topic, int index) {
         PartitionImage partition = topic.partitions().get(index);
         TopicPartition name = new TopicPartition(topic.name(), index);
@@ -145,7 +145,7 @@ final class Routing {
                 : noLeader(topic.name(), index);
     }
 
-    /** Why a leader of a deleted topic steps down. */
+    /** The error with which the replicas of a deleted topic end their roles. */
     static RejectedException topicGone(MetadataImage before, UUID id) {
         String name = before.topicNames().getOrDefault(id, id.toString());
         return new RejectedException(

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandInReads implements FollowerConsumers {
 
-    /** After so many ticks without a consumer, the leader no longer hurries its high watermark. */
+    /**
+     * After this many ticks without a consumer, the leader stops sending high watermarks at once.
+     */
     private static final int IDLE_TICKS_MAX = 20;
 
     /** A {@link ReadReplica} lasts for as long as all of these stay the same. */
@@ -28,7 +30,7 @@ final class StandInReads implements FollowerConsumers {
 
     private record Served(Role role, ReadReplica replica) {}
 
-    private final HostedPartition here;
+    private final HostedPartition hosted;
     private volatile boolean inIsr;
     private volatile boolean controllerLost;
 
@@ -41,8 +43,8 @@ final class StandInReads implements FollowerConsumers {
     /** Guarded by this. */
     private int idleTicks;
 
-    StandInReads(HostedPartition here) {
-        this.here = here;
+    StandInReads(HostedPartition hosted) {
+        this.hosted = hosted;
     }
 
     void setInIsr(boolean member) {
@@ -75,9 +77,10 @@ final class StandInReads implements FollowerConsumers {
             return null;
         }
         Role role = readable.role();
-        LeaderLog reads = LeaderLog.standingIn(here.name(), role.leaderEpoch(), role.log(), source);
-        reads.setTier(here.tier());
-        served = new Served(role, new ReadReplica(here.name(), role.leaderEpoch(), reads));
+        LeaderLog reads =
+                LeaderLog.standingIn(hosted.name(), role.leaderEpoch(), role.log(), source);
+        reads.setTier(hosted.tier());
+        served = new Served(role, new ReadReplica(hosted.name(), role.leaderEpoch(), reads));
         published = null;
         return served;
     }
@@ -94,7 +97,7 @@ final class StandInReads implements FollowerConsumers {
         }
     }
 
-    /** Time has passed. */
+    /** Counts the ticks without a consumer, and ends the reads after too many. */
     void tick() {
         Served current = served;
         if (current != null) {
@@ -105,7 +108,7 @@ final class StandInReads implements FollowerConsumers {
         }
     }
 
-    /** Publishes what may be read now, or ends the reads. Returns what tells the watchers. */
+    /** Publishes what may be read now, or ends the reads. The result notifies the watchers. */
     private synchronized Runnable update() {
         Served current = served;
         if (current == null) {
@@ -120,7 +123,7 @@ final class StandInReads implements FollowerConsumers {
                     new RejectedException(
                             ErrorCode.NOT_LEADER,
                             "this replica no longer serves "
-                                    + here.name()
+                                    + hosted.name()
                                     + " in the leader's place");
             List<PartitionWatcher> watchers = replica.end(reason);
             served = null;
@@ -134,17 +137,20 @@ final class StandInReads implements FollowerConsumers {
     }
 
     private @Nullable Servable readable() {
-        PartitionLeader leader = here.leader();
+        PartitionLeader leader = hosted.leader();
         if (leader != null) {
             return asLeader(leader);
         }
-        PartitionFollower follower = here.follower();
+        PartitionFollower follower = hosted.follower();
         return follower == null ? null : asFollower(follower);
     }
 
-    /** Rule 15 would keep a new leader unreadable until the quorum is back. */
+    /**
+     * A new leader hides its high watermark until it reaches the start of its epoch (rule 15),
+     * which may take until the quorum is back. Meanwhile it serves as a stale replica.
+     */
     private @Nullable Servable asLeader(PartitionLeader leader) {
-        PartitionLog log = here.log().orElse(null);
+        PartitionLog log = hosted.log().orElse(null);
         if (log == null || !controllerLost || leader.reads().readableEnd() >= 0) {
             return null;
         }

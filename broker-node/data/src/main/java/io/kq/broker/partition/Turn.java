@@ -8,18 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one thread does at one go: it appends to some partitions, then answers whom that satisfied
- * and wakes whom that gave something to read. The time is sampled once per turn. Reused by its
- * owner; one thread at a time; never used under a partition's lock except to collect.
+ * Collects the callbacks of one unit of work on a thread, such as the appends of one event loop
+ * iteration, so that they run in a batch and outside the partition locks.
+ *
+ * <p>The owner calls {@link #begin}, appends to any number of partitions, and calls {@link #end}.
+ * It may then reuse the instance. Not thread-safe. Under a partition lock, work is only added.
  */
 public final class Turn {
 
     private final Clock clock;
     private final List<WaitingAck> released = new ArrayList<>();
-    private final List<AckListener> answered = new ArrayList<>();
+    private final List<AckListener> completed = new ArrayList<>();
     private final List<PartitionLeader> advanced = new ArrayList<>();
     private final List<PartitionLeader> appended = new ArrayList<>();
-    private final List<Runnable> consequences = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
     private long nowNanos;
     private long nowMillis;
 
@@ -27,7 +29,7 @@ public final class Turn {
         this.clock = clock;
     }
 
-    /** Samples the time. */
+    /** Reads the clocks once for the whole turn. */
     public void begin() {
         nowNanos = clock.nanoTime();
         nowMillis = clock.epochMillis();
@@ -44,69 +46,71 @@ public final class Turn {
     }
 
     /**
-     * Has followers pushed what was appended, tells every listener that was given an outcome to
-     * send it, then wakes the readers.
+     * Wakes the followers of logs that grew, lets the completed listeners send their responses,
+     * wakes consumers, and runs the deferred actions, in this order.
      */
     public void end() {
         for (int i = 0; i < appended.size(); i++) {
             appended.get(i).wakeFollowers();
         }
         appended.clear();
-        for (int i = 0; i < answered.size(); i++) {
-            answered.get(i).onTurnEnd();
+        for (int i = 0; i < completed.size(); i++) {
+            completed.get(i).onTurnEnd();
         }
-        answered.clear();
+        completed.clear();
         for (int i = 0; i < advanced.size(); i++) {
             advanced.get(i).wakeReaders();
         }
         advanced.clear();
-        for (int i = 0; i < consequences.size(); i++) {
-            consequences.get(i).run();
+        for (int i = 0; i < deferred.size(); i++) {
+            deferred.get(i).run();
         }
-        consequences.clear();
+        deferred.clear();
     }
 
-    /** Where a leader puts, under its lock, what a step set free. */
+    /** The pending appends that a leader has dequeued under its lock, to complete after it. */
     List<WaitingAck> released() {
         return released;
     }
 
-    /** The leader's high watermark moved: its readers are woken when the turn ends. */
+    /**
+     * Notes that the leader's high watermark advanced, so that {@link #end} wakes its consumers.
+     */
     void advanced(PartitionLeader leader) {
         if (advanced.isEmpty() || advanced.get(advanced.size() - 1) != leader) {
             advanced.add(leader);
         }
     }
 
-    /** The leader's log grew: its followers are pushed when the turn ends. */
+    /** Notes that the leader's log grew, so that {@link #end} wakes its followers. */
     void appended(PartitionLeader leader) {
         if (appended.isEmpty() || appended.get(appended.size() - 1) != leader) {
             appended.add(leader);
         }
     }
 
-    /** Runs {@code consequence} when the turn ends, without a lock. */
-    void then(Runnable consequence) {
-        consequences.add(consequence);
+    /** Defers an action until {@link #end}, when no lock is held. */
+    void then(Runnable action) {
+        deferred.add(action);
     }
 
-    /** Gives those that were released their outcome. Not under a lock. */
+    /** Acknowledges the {@link #released} appends. Not under a lock. */
     void answerReleased(long logStartOffset) {
         for (int i = 0; i < released.size(); i++) {
             WaitingAck ack = released.get(i);
             ack.listener().onAcknowledged(ack.outcome(), logStartOffset);
-            answered.add(ack.listener());
+            completed.add(ack.listener());
         }
         released.clear();
     }
 
-    /** Tells those that were released that their outcome is unknown. Not under a lock. */
+    /** Fails the {@link #released} appends with an unknown outcome. Not under a lock. */
     void abandonReleased(RejectedException reason) {
         RejectedException unknown = reason.indefinite();
         for (int i = 0; i < released.size(); i++) {
             AckListener listener = released.get(i).listener();
             listener.onAbandoned(unknown);
-            answered.add(listener);
+            completed.add(listener);
         }
         released.clear();
     }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Who is told that a partition has more to read. Told for each append, changed seldom: an array
- * that is copied on change and read without a lock.
+ * The watchers of one partition. They are notified whenever there is more to read and change
+ * rarely, so they are a copy-on-write array that is read without a lock.
  */
 final class WatcherList {
 
@@ -28,7 +28,7 @@ final class WatcherList {
         }
     }
 
-    /** Forgets all and returns them. */
+    /** Removes all watchers, and returns them. */
     synchronized List<PartitionWatcher> close() {
         List<PartitionWatcher> all = List.of(watchers);
         watchers = NONE;
@@ -40,9 +40,9 @@ final class WatcherList {
     }
 
     void onAdvanced() {
-        PartitionWatcher[] now = watchers;
-        for (int i = 0; i < now.length; i++) {
-            now[i].onAdvanced();
+        PartitionWatcher[] current = watchers;
+        for (int i = 0; i < current.length; i++) {
+            current[i].onAdvanced();
         }
     }
 }

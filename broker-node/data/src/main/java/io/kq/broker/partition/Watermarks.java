@@ -1,13 +1,13 @@
 package io.kq.broker.partition;
 
 /**
- * What a reader is told of a partition beside its data.
+ * The offsets that a consumer receives with a partition's records.
  *
  * @param highWatermark first offset that is not committed yet
  * @param lastStableOffset first offset of a transaction whose marker is not below the high
  *     watermark, else the high watermark
  * @param logStartOffset first offset that still exists
- * @param source whose watermarks these are
+ * @param source the role of the replica that reports them
  */
 public record Watermarks(
         long highWatermark, long lastStableOffset, long logStartOffset, ReadSource source) {

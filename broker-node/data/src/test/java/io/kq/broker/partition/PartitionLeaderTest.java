@@ -109,7 +109,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void whatTheDiskHasBeforeItIsAskedForIsAcknowledgedToo() {
+    void acknowledgesRecordsThatWereSyncedBeforeTheSyncRequest() {
         useFsync();
         log.setQuick();
         append("a", Acks.ALL);
@@ -126,7 +126,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void severalAppendsOfOneTurnWakeReadersOnce() {
+    void appendsInOneTurnWakeConsumersOnce() {
         leader.readReplica().addWatcher(watcher());
         turn.begin();
         leader.append(
@@ -138,7 +138,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void withFsyncAcknowledgesAndShowsOnlyWhatIsOnTheDisk() {
+    void withFsyncAcknowledgesAndExposesOnlySyncedRecords() {
         useFsync();
         leader.readReplica().addWatcher(watcher());
         append("a", Acks.LEADER);
@@ -151,7 +151,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aChangeOfFlushHoldsForWhatIsWrittenAfterIt() {
+    void flushChangeTakesEffectImmediately() {
         useFsync();
         leader.flushChanged(false);
         append("a", Acks.ALL);
@@ -168,7 +168,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void oneSyncServesAllThatWereAppendedMeanwhile() {
+    void oneSyncCoversAllAppendsSinceThePreviousOne() {
         useFsync();
         append("a", Acks.ALL);
         append("b", Acks.ALL);
@@ -179,7 +179,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aFailedSyncAnswersThoseWhoWaitThatTheOutcomeIsUnknown() {
+    void failedSyncFailsPendingAppendsWithUnknownOutcome() {
         useFsync();
         append("a", Acks.ALL);
         log.failAppends(ErrorCode.STORAGE_FAULT);
@@ -188,7 +188,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aDuplicateIsAcknowledgedWithItsFirstOffsetOnceThatIsCommitted() {
+    void committedDuplicateIsAcknowledgedWithItsOriginalOffset() {
         turn.begin();
         leader.append(
                 List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
@@ -205,7 +205,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aDuplicateOfWhatIsNotCommittedYetWaitsLikeTheFirst() {
+    void uncommittedDuplicateWaitsLikeTheOriginal() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
@@ -221,7 +221,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void acksOfTheLeaderDoNotWaitForFollowers() {
+    void acksOneDoesNotWaitForFollowers() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         append("all", Acks.ALL);
         append("leader", Acks.LEADER);
@@ -229,7 +229,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void nobodyWaitsWithoutAcks() {
+    void acksZeroDoesNotWait() {
         turn.begin();
         leader.append(List.of(new Offer(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)), turn);
         turn.end();
@@ -238,7 +238,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void refusesWritesUnderTheMinimumIsrAndAppendsNothing() {
+    void rejectsWritesBelowMinIsrAndAppendsNothing() {
         leader = leader(isr(0, List.of(1), 2), false);
         for (Acks acks : Acks.values()) {
             RejectedException e =
@@ -261,7 +261,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void anAcknowledgementThatDoesNotComeInTimeIsAnsweredAsUnknown() {
+    void timedOutAppendFailsWithUnknownOutcome() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
@@ -279,7 +279,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void resigningAnswersAppendedBatchesAsUnknownAndTellsReaders() {
+    void resigningFailsPendingAppendsAndNotifiesConsumers() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         leader.readReplica().addWatcher(watcher());
         append("a", Acks.ALL);
@@ -303,7 +303,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aResignedLeaderTakesNothingAndAnswersNothing() {
+    void resignedLeaderRejectsAppendsAndReads() {
         leader.resign(new RejectedException(ErrorCode.NOT_LEADER, "moved"));
         assertThat(leader.isLeading()).isFalse();
         RejectedException refused =
@@ -354,9 +354,9 @@ class PartitionLeaderTest {
         assertThat(leader.reads().earliestOffset()).isEqualTo(10);
     }
 
-    /** Rule 28: a reader that believed it would begin anew, and take its group back. */
+    /** Rule 28: a consumer that believed it would reset its offset, and rewind its group. */
     @Test
-    void aLeaderThatMayBeReplacedDoesNotSayThatALaterOffsetDoesNotExist() {
+    void leaderWithoutControllerDoesNotReportLaterOffsetsOutOfRange() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         append("a", Acks.ALL);
         leader.controllerReach(true);
@@ -368,7 +368,7 @@ class PartitionLeaderTest {
 
     /** KIP-320. */
     @Test
-    void aLeaderThatWasReplacedIsToldSoByReadersWhoKnow() {
+    void rejectsConsumersThatKnowANewerLeaderEpoch() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         int epoch = leader.leaderEpoch();
         leader.reads().checkKnows(epoch);
@@ -388,7 +388,7 @@ class PartitionLeaderTest {
 
     /** R5. */
     @Test
-    void aNewLeaderShowsNothingBeforeItsHighWatermarkReachesTheStartOfItsEpoch() {
+    void newLeaderIsUnreadableUntilHighWatermarkReachesEpochStart() {
         append("a", Acks.ALL);
         leader = leader(isr(0, List.of(1, 2), 1), false);
         assertThat(leader.reads().readableEnd()).isEqualTo(-1);
@@ -431,7 +431,7 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aDeletionIsAnsweredOnceTheFollowerHasDeletedToo() {
+    void deletionCompletesOnceTheFollowerHasDeletedToo() {
         commitWith(2);
         CompletableFuture<Long> deletion = leader.deleteRecords(6);
         leader.acknowledged(new LeaderInput.Acknowledged(2, 0, 1, 5, 10, 5, false));
@@ -482,16 +482,16 @@ class PartitionLeaderTest {
     }
 
     @Test
-    void aFollowerHearsWhatIsCommittedWithTheNextRecordOrInAWhile() {
+    void sendsHighWatermarkWithTheNextRecordOrTick() {
         commitWith(1);
         assertThat(seen).containsExactly("pushed from 0", "a@0", "sent");
         leader.tick();
         assertThat(seen).endsWith("told 10");
     }
 
-    /** Where it leads next, too few would be left to find out, and nothing could be read. */
+    /** As the next leader it could not work out the high watermark, and consumers would wait. */
     @Test
-    void aFollowerThatWouldBeLeftWithTooFewHearsAtOnceWhatIsCommitted() {
+    void sendsHighWatermarkImmediatelyAtMinIsr() {
         commitWith(2);
         assertThat(seen).containsExactly("pushed from 0", "a@0", "sent", "told 10");
     }

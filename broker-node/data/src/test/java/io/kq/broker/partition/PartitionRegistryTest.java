@@ -111,7 +111,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void leadsWhatTheImageAssignsAndKnowsTheOthers() {
+    void leadsAssignedPartitionsAndRoutesTheOthers() {
         metadata.broker(2, 4711, 1);
         UUID id = metadata.topic("t", Map.of(), 1, 2);
         assertThat(leaderOf("t", 0).reads().latestOffset()).isZero();
@@ -129,7 +129,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void saysWhatIsWrongWithARequest() {
+    void routingErrorsNameTheirCause() {
         UUID id = metadata.topic("first_topic", Map.of(), 1);
         metadata.lead("first_topic", 0, PartitionImage.NO_LEADER, List.of(1));
         RejectedException typo = refusal("frist_topic", 0, null);
@@ -169,9 +169,9 @@ class PartitionRegistryTest {
         assertThat(leaderOf("t", 0).leaderEpoch()).isEqualTo(1);
     }
 
-    /** Each start of a node has it: what was set while it ran comes with the metadata. */
+    /** This happens at every start: dynamic configs arrive with the metadata. */
     @Test
-    void whatIsSetWhileALogIsBeingOpenedCounts() {
+    void appliesConfigChangedWhileTheLogIsOpening() {
         CompletableFuture<Void> go = new CompletableFuture<>();
         store.beforeOpening(go::join);
         metadata.topic("t", Map.of(), 1);
@@ -182,7 +182,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void whatIsSetAfterAFollowerHasReplacedItsLogCounts() {
+    void appliesConfigChangedAfterAFollowerReplacedItsLog() {
         SilentLeader leader = new SilentLeader();
         Outside none = NoOtherNodes.outside();
         registry.close();
@@ -222,7 +222,7 @@ class PartitionRegistryTest {
 
     /** M7. */
     @Test
-    void aTopicMadeAnewUnderTheSameNameShowsNoOldData() {
+    void recreatedTopicHasNoOldData() {
         UUID old = metadata.topic("t", Map.of(), 1);
         PartitionLeader first = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
@@ -238,7 +238,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void aLogThatIsAssignedElsewhereGoes() {
+    void deletesLogThatIsReassignedElsewhere() {
         metadata.topic("t", Map.of(), 1);
         leaderOf("t", 0);
         metadata.lead("t", 0, 2, List.of(2));
@@ -322,7 +322,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void deletesWhatWentMeanwhileOnceAnImageShowsItsRegistration() {
+    void deletesReplicasRemovedDuringDowntimeOnceRegistered() {
         metadata.topic("t", Map.of(), 1);
         metadata.topic("u", Map.of(), 1);
         leaderOf("t", 0);
@@ -353,7 +353,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void keepsWhatItLeadsWhenItRegistersAnew() {
+    void keepsItsLeadersWhenItRegistersAgain() {
         metadata.topic("t", Map.of(), 1);
         PartitionLeader leader = leaderOf("t", 0);
         registry.registered(42);
@@ -364,7 +364,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void aDamagedLogIsRefusedAndTheNodeGoesOn() {
+    void damagedLogFailsItsRequestsButNotTheNode() {
         store.failOpens(ErrorCode.STORAGE_FAULT);
         metadata.topic("t", Map.of(), 1);
         eventually("refused", () -> refusal("t", 0, null).code() == ErrorCode.STORAGE_FAULT);
@@ -374,7 +374,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void aLogThatAFullDiskRefusedIsServedOnceThereIsRoom() {
+    void retriesOpeningALogAfterAFullDisk() {
         store.failOpens(ErrorCode.DISK_FULL);
         metadata.topic("t", Map.of(), 1);
         eventually("refused", () -> refusal("t", 0, null).code() == ErrorCode.DISK_FULL);
@@ -394,7 +394,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void makesNoLogOfATopicThatWentBeforeItsRegistration() {
+    void createsNoLogForATopicDeletedBeforeItsRegistration() {
         registry.close();
         AtomicInteger opened = new AtomicInteger();
         store.beforeOpening(opened::incrementAndGet);
@@ -412,7 +412,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void manyLogsGoTogetherAndNoNewOneWaitsForThem() {
+    void deletesLogsInBatchesWithoutDelayingNewLogs() {
         CompletableFuture<Void> go = new CompletableFuture<>();
         AtomicInteger rounds = new AtomicInteger();
         store.beforeDeleting(
@@ -436,7 +436,7 @@ class PartitionRegistryTest {
     }
 
     @Test
-    void aReplicaThatComesBackWhileItIsDeletedBeginsEmpty() {
+    void replicaReassignedDuringItsDeletionStartsEmpty() {
         CompletableFuture<Void> go = new CompletableFuture<>();
         store.beforeDeleting(go::join);
         TopicIdPartition id = new TopicIdPartition(metadata.topic("t", Map.of(), 1), 0);
