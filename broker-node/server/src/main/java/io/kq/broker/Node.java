@@ -55,26 +55,28 @@ import java.util.concurrent.CompletionException;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node, as constructor calls: who it is, what it knows of the cluster, what it stores, how it
- * becomes a member, what it serves. What each part needs to stop stands beside its start.
+ * Starts a node and wires its components together, like Kafka's {@code BrokerServer.startup}. The
+ * order is: ports and identity, metadata, log store, partitions, request handlers, and finally the
+ * broker's registration. Each component's shutdown step is added to the {@link StopSequence} where
+ * the component is created. Startup runs on the caller's thread.
  *
- * @param clusterId of the cluster it is a member of
- * @param lostItsVote it is named as a voter of the metadata, with a disk that is gone
- * @param requests for callers in this process
+ * @param clusterId the id of the node's cluster
+ * @param lostItsVote the metadata quorum lists this node as a voter, but the voter's disk is gone
+ * @param requests the request handlers, for callers in this process
  */
 record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, NodeRequests requests) {
 
     /**
-     * Starts a node and waits until it takes requests. Blocking.
+     * Starts a node, and blocks until it serves requests.
      *
-     * @param stop filled with what has to be done to stop it, also when this call fails half way
-     * @throws io.kq.broker.config.StartRefusedException a person has to do something
+     * @param stop receives the steps that stop the node, even if this call fails partway
+     * @throws io.kq.broker.config.StartRefusedException if an operator must intervene
      */
     static Node start(NodeConfig config, NodeEnvironment environment, StopSequence stop) {
         return start(config, EnumSet.allOf(Feature.class), environment, stop);
     }
 
-    /** The same with only the given features. */
+    /** Starts a node with only the given features. */
     static Node start(
             NodeConfig config,
             Set<Feature> features,
@@ -84,63 +86,66 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         Clock clock = environment.clock();
         FaultHandler faults = environment.faults();
 
-        NodeBirth born = NodeBirth.run(config, features, environment, stop);
-        NodeAddresses addresses = NodeAddresses.of(config, born.server(), environment.host());
-        stop.add(Stage.REST, "heap", RequestHeap.PROCESS.subtract(born.stores()::retainedBytes));
-        NodeHealth health = new NodeHealth(born.server()::setHealth);
+        NodeBirth boot = NodeBirth.run(config, features, environment, stop);
+        NodeAddresses addresses = NodeAddresses.of(config, boot.server(), environment.host());
+        stop.add(Stage.REST, "heap", RequestHeap.PROCESS.subtract(boot.stores()::retainedBytes));
+        NodeHealth health = new NodeHealth(boot.server()::setHealth);
 
         LiveSettings settings = new LiveSettings(config.settings());
-        MetadataEnvironment outside = metadataEnvironment(config, settings, born, environment);
-        NodeMetadata knowledge = NodeMetadata.start(config, born, environment, outside, stop);
-        stop.add(Stage.QUORUM, "metadata", knowledge::close);
-        MetadataSource metadata = knowledge.source();
+        MetadataEnvironment metaEnv = metadataEnvironment(config, settings, boot, environment);
+        NodeMetadata nodeMetadata = NodeMetadata.start(config, boot, environment, metaEnv, stop);
+        stop.add(Stage.QUORUM, "metadata", nodeMetadata::close);
+        MetadataSource metadata = nodeMetadata.source();
         stop.add(Stage.LEAVE, "health", metadata.subscribeController(health::onController));
 
-        stop.add(Stage.LEAVE, "settings", follow(settings, NodeRetention.of(config), metadata));
+        stop.add(
+                Stage.LEAVE,
+                "settings",
+                followMetadata(settings, NodeRetention.of(config), metadata));
 
-        ImageNodeChannels channels = channels(config, born, addresses, metadata, clock, stop);
+        ImageNodeChannels channels = channels(config, boot, addresses, metadata, clock, stop);
 
-        String clusterId = born.identity().clusterId();
-        CleanShutdown proof = new CleanShutdown(config.dataDirectories(), clusterId);
+        String clusterId = boot.identity().clusterId();
+        CleanShutdown shutdown = new CleanShutdown(config.dataDirectories(), clusterId);
         NodeStorage storage =
-                NodeStorage.open(config, born.directories(), proof, clock, health, faults);
+                NodeStorage.open(config, boot.directories(), shutdown, clock, health, faults);
         LogStore store = storage.store();
         stop.add(Stage.STORE, "log store", store);
         RunningFile running = RunningFile.create(config.dataDirectory());
         stop.add(Stage.REST, "running file", running::delete);
-        NodeContext context = context(config, settings, environment, born, knowledge, channels);
+        NodeContext context = context(config, settings, environment, boot, nodeMetadata, channels);
         NodeTiering tiered = NodeTiering.create(context, stop);
-        LeaderStreams leaders = new LeaderStreams(nodeId, channels, born.control()::submit);
+        LeaderStreams leaders = new LeaderStreams(nodeId, channels, boot.control()::submit);
         stop.add(Stage.PARTITIONS, "streams to leaders", leaders);
-        PartitionRegistry partitions = partitions(context, born, storage, leaders, tiered, stop);
-        settings.follow(now -> take(now, partitions, store));
-        stop.add(Stage.PARTITIONS, "compaction", cleaning(context, partitions));
+        PartitionRegistry partitions = partitions(context, boot, storage, leaders, tiered, stop);
+        settings.follow(now -> applySettings(now, partitions, store));
+        stop.add(Stage.PARTITIONS, "compaction", startCleanup(context, partitions));
 
         BrokerLifecycle lifecycle =
                 new BrokerLifecycle(
-                        membership(config, born, addresses, storage.previousBrokerEpoch()),
+                        lifecycleConfig(config, boot, addresses, storage.previousBrokerEpoch()),
                         metadata,
                         new GrpcSessionConnector(channels, BoundKeys.capacity(config.settings())),
                         new BrokerEvents(health, partitions, leaders),
                         heartbeatLoop(faults, stop),
                         clock,
                         faults);
-        NodeStop leaving =
-                new NodeStop(nodeId, lifecycle, knowledge, config.sessions().drainTimeout());
-        stop.add(Stage.DRAIN, "drain", leaving::drain);
-        stop.add(Stage.LEAVE, "membership", leaving::leave);
-        stop.add(Stage.STORE, "broker epoch", () -> proof.record(lifecycle.brokerEpoch()));
+        NodeStop nodeStop =
+                new NodeStop(nodeId, lifecycle, nodeMetadata, config.sessions().drainTimeout());
+        stop.add(Stage.DRAIN, "drain", nodeStop::drain);
+        stop.add(Stage.LEAVE, "membership", nodeStop::leave);
+        stop.add(Stage.STORE, "broker epoch", () -> shutdown.record(lifecycle.brokerEpoch()));
 
         NodeServices services =
-                new NodeServices(context, born, knowledge, storage, partitions, lifecycle, stop);
+                new NodeServices(context, boot, nodeMetadata, storage, partitions, lifecycle, stop);
         NodeServices.Served served = services.serve(tiered, features, health);
-        stop.await(knowledge.follow(config, channels, environment, stop));
+        stop.await(nodeMetadata.follow(config, channels, environment, stop));
         NodeTransactions.endOrphans(context, served.requests().log(), tiered, stop);
         services.watch(served, health);
         awaitActive(storage.rollback().checked(lifecycle.start()), config, metadata, stop);
         health.checkStartup();
         Node node =
-                new Node(addresses, clusterId, born.identity().lostItsVote(), served.requests());
+                new Node(addresses, clusterId, boot.identity().lostItsVote(), served.requests());
         running.put(node.facts(nodeId));
         return node;
     }
@@ -153,23 +158,23 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static MetadataEnvironment metadataEnvironment(
-            NodeConfig config, LiveSettings settings, NodeBirth born, NodeEnvironment environment) {
+            NodeConfig config, LiveSettings settings, NodeBirth boot, NodeEnvironment environment) {
         return new MetadataEnvironment(
-                born.incarnationId(),
+                boot.incarnationId(),
                 environment.clock(),
                 environment.random(),
                 environment.faults(),
-                born.stale().guard(new GrpcBrokerProbe(born.sockets())),
-                born.stale().guardReplicas(new GrpcReplicaProbe(born.sockets())),
+                boot.stale().guard(new GrpcBrokerProbe(boot.sockets())),
+                boot.stale().guardReplicas(new GrpcReplicaProbe(boot.sockets())),
                 TransactionEnvironment.of(
                         Duration.ofMillis(config.settings().get(TransactionKeys.ID_EXPIRATION))),
-                born.stores().sharedHeap(),
+                boot.stores().sharedHeap(),
                 () -> settings.now().find(BoundKeys.OFFSETS_EVICTION).orElse(false),
                 () -> settings.now().get(NodeKeys.UNREACHABLE_FENCING));
     }
 
-    /** Has settings that are changed while the node runs come from the metadata. */
-    private static AutoCloseable follow(
+    /** Keeps the dynamic settings up to date with the metadata. */
+    private static AutoCloseable followMetadata(
             LiveSettings settings, NodeRetention retention, MetadataSource metadata) {
         return metadata.subscribe(
                 delta -> {
@@ -189,15 +194,15 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 });
     }
 
-    /** What the parts do not ask for themselves. */
-    private static void take(Settings now, PartitionRegistry partitions, LogStore store) {
+    /** Applies dynamic settings to the components that do not read them themselves. */
+    private static void applySettings(Settings now, PartitionRegistry partitions, LogStore store) {
         partitions.configure(NodeStorage.topicDefaults(now));
         store.keepFree(NodeStorage.reserve(now));
         Logging.setLevel(now.get(NodeKeys.LOGGING_LEVEL));
     }
 
-    /** Has records go that are too old, too many, or superseded by later ones. */
-    private static LogCleaner cleaning(NodeContext node, PartitionRegistry partitions) {
+    /** Schedules retention, and starts the log cleaner for compaction. */
+    private static LogCleaner startCleanup(NodeContext node, PartitionRegistry partitions) {
         LiveSettings settings = node.settings();
         partitions.retainEvery(settings.started().get(NodeKeys.LOG_RETENTION_CHECK_INTERVAL));
         LogCleaner cleaner =
@@ -212,7 +217,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     private static ImageNodeChannels channels(
             NodeConfig config,
-            NodeBirth born,
+            NodeBirth boot,
             NodeAddresses addresses,
             MetadataSource metadata,
             Clock clock,
@@ -221,21 +226,21 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         ImageNodeChannels channels =
                 new ImageNodeChannels(
                         metadata,
-                        born.stale(),
-                        known(config, born),
+                        boot.stale(),
+                        knownPeers(config, boot),
                         self,
-                        born.sockets(),
+                        boot.sockets(),
                         clock,
                         config.sessions().sessionTimeout());
         stop.add(Stage.REST, "channels", channels);
-        born.work().register(WorkKind.FORWARDING, channels::oldestConnect);
+        boot.work().register(WorkKind.FORWARDING, channels::oldestConnect);
         return channels;
     }
 
-    /** Voters that the settings do not name are where they were when that was written down. */
-    private static List<Peer> known(NodeConfig config, NodeBirth born) {
+    /** The configured peers, and the voters at the addresses saved in the node's identity. */
+    private static List<Peer> knownPeers(NodeConfig config, NodeBirth boot) {
         List<Peer> known = new ArrayList<>();
-        born.identity()
+        boot.identity()
                 .voters()
                 .forEach(voter -> known.add(new Peer(voter.nodeId(), voter.nodeAddress())));
         known.addAll(config.quorum().peers());
@@ -246,36 +251,36 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
             NodeConfig config,
             LiveSettings settings,
             NodeEnvironment environment,
-            NodeBirth born,
-            NodeMetadata knowledge,
+            NodeBirth boot,
+            NodeMetadata nodeMetadata,
             ImageNodeChannels channels) {
         ControllerCalls controller =
                 new ControllerCalls(
                         config.nodeId(),
-                        knowledge.source(),
-                        knowledge::quorum,
+                        nodeMetadata.source(),
+                        nodeMetadata::quorum,
                         channels,
                         config.serving().forwards(),
-                        born.control(),
+                        boot.control(),
                         environment.clock());
         return new NodeContext(
                 config,
                 settings,
                 environment,
-                knowledge.source(),
-                knowledge::quorum,
+                nodeMetadata.source(),
+                nodeMetadata::quorum,
                 channels,
                 controller,
-                born.server(),
-                born.control(),
-                born.scans(),
-                born.stores(),
-                born.work());
+                boot.server(),
+                boot.control(),
+                boot.scans(),
+                boot.stores(),
+                boot.work());
     }
 
     private static PartitionRegistry partitions(
             NodeContext node,
-            NodeBirth born,
+            NodeBirth boot,
             NodeStorage storage,
             LeaderStreams leaders,
             NodeTiering tiered,
@@ -300,7 +305,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                                                         .get(NodeKeys.REPLICA_LAG_TIME_MAX),
                                                 config.sessions().sessionTimeout())),
                                 new ReplicationCheckpoint(
-                                        config.dataDirectory(), born.identity().clusterId()),
+                                        config.dataDirectory(), boot.identity().clusterId()),
                                 storage.rollback(),
                                 tiered.tiering(),
                                 ThreadSource.SYSTEM));
@@ -352,16 +357,16 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 addresses.node().toString());
     }
 
-    private static BrokerLifecycle.Config membership(
-            NodeConfig config, NodeBirth born, NodeAddresses addresses, long previousBrokerEpoch) {
+    private static BrokerLifecycle.Config lifecycleConfig(
+            NodeConfig config, NodeBirth boot, NodeAddresses addresses, long previousBrokerEpoch) {
         return new BrokerLifecycle.Config(
                 new Registration(
                         config.nodeId(),
-                        born.incarnationId(),
-                        born.identity().clusterId(),
+                        boot.incarnationId(),
+                        boot.identity().clusterId(),
                         addresses.endpoints(),
                         config.rack(),
-                        born.directories().usableIds(),
+                        boot.directories().usableIds(),
                         previousBrokerEpoch != CleanShutdown.NO_EPOCH,
                         OptionalLong.of(previousBrokerEpoch),
                         Version.text(),
