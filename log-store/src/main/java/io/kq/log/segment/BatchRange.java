@@ -1,25 +1,24 @@
 package io.kq.log.segment;
 
 /**
- * Whole batches next to each other in one segment.
+ * A range of consecutive whole batches in one segment.
  *
- * @param position of the first one's first byte
- * @param endPosition after the last one's last byte
- * @param baseOffset of the first one
- * @param nextOffset after the last one's last record
+ * @param position the file position of the first batch
+ * @param endPosition the file position after the last batch
+ * @param baseOffset the base offset of the first batch
+ * @param nextOffset the offset after the last batch
  */
 public record BatchRange(long position, long endPosition, long baseOffset, long nextOffset) {
 
-    /** Bytes of all of them. */
     public int sizeBytes() {
         return (int) (endPosition - position);
     }
 
     /**
-     * Refuses to go on when bytes are asked for that are not in it.
+     * Checks that {@code count} bytes lie within this range.
      *
-     * @param from relative to the first byte
-     * @throws IllegalArgumentException they reach over it
+     * @param from relative to the range's first byte
+     * @throws IllegalArgumentException if they do not
      */
     public void requireWithin(int from, int count) {
         if (from < 0 || count > sizeBytes() - from) {

@@ -4,28 +4,31 @@ import io.kq.protocol.record.RecordBatchHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the header of a stored batch must say. It judges the bytes that no CRC covers: a batch's
- * base offset and leader epoch are stamped after the producer computed the CRC.
+ * Checks the headers of stored batches, including the fields that the CRC does not cover: the
+ * broker assigns the base offset and leader epoch after the producer has computed the CRC.
+ * Stateless.
  */
 public final class BatchRules {
 
-    /** Passed for an expected offset when any will do. */
+    /** An expected offset that matches every batch. */
     public static final long ANY_OFFSET = -1;
 
-    /** Said of a batch whose bytes are not those that its CRC was made of. */
+    /** The problem that is reported for a CRC mismatch. */
     public static final String CRC_PROBLEM = "expected a CRC that matches the batch's contents";
 
     private BatchRules() {}
 
-    /** What a segment that does not begin at {@code offset}, where the last one ended, lacks. */
+    /**
+     * The problem that is reported if no segment starts at {@code offset}, where the previous ends.
+     */
     public static String segmentProblem(long offset) {
         return "expected a segment for offset " + offset;
     }
 
     /**
-     * Why no whole batch can start here, or null if one can.
+     * Returns why this header cannot start a complete batch, or null if it can.
      *
-     * @param bytesLeft from its first byte to the end of what may belong to it
+     * @param bytesLeft the bytes that are available from the start of the batch
      */
     public static @Nullable String shapeProblem(RecordBatchHeader header, long bytesLeft) {
         if (header.lengthBytes()
@@ -51,10 +54,10 @@ public final class BatchRules {
     }
 
     /**
-     * Why this batch cannot follow what is before it, or null if it can.
+     * Returns why this batch cannot follow the previous one, or null if it can.
      *
-     * @param expectedOffset after the batch before it, or {@link #ANY_OFFSET}
-     * @param lastLeaderEpoch of the batch before it, -1 if unknown
+     * @param expectedOffset the offset after the previous batch, or {@link #ANY_OFFSET}
+     * @param lastLeaderEpoch the previous batch's epoch, or -1 if unknown
      */
     public static @Nullable String successionProblem(
             RecordBatchHeader header, long expectedOffset, int lastLeaderEpoch) {

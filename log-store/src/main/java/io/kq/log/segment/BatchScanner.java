@@ -10,15 +10,15 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over the batches of a segment file by their headers, and over their bytes where the CRC is
- * asked for. Stops at the first place where no batch can be. Single thread, blocking.
+ * Iterates over the batches of a segment file, and stops at the first invalid header. It parses
+ * only headers, unless the caller asks for a CRC check or a marker. Not thread-safe; blocks.
  */
 public final class BatchScanner {
 
-    /** Reads little per seek: for a few headers. */
+    /** The buffer size for reading a few headers. */
     public static final int SHORT_READ_BYTES = 4 << 10;
 
-    /** Reads much per call: for whole files. */
+    /** The buffer size for scanning whole files. */
     public static final int LONG_READ_BYTES = 128 << 10;
 
     private static final int PAGE_BYTES = 4 << 10;
@@ -38,13 +38,13 @@ public final class BatchScanner {
     private @Nullable String problem;
 
     /**
-     * Starts before the batch at {@code position}.
+     * Creates a scanner that is positioned before the batch at {@code position}.
      *
-     * @param limit no batch ends after it
-     * @param expectedOffset base offset of the first batch, or {@link BatchRules#ANY_OFFSET}
-     * @param lastLeaderEpoch of the batch before it, -1 if unknown
-     * @param bufferBytes {@link #SHORT_READ_BYTES} or {@link #LONG_READ_BYTES}; less is taken where
-     *     there is less to read, as in each of a node's thousands of small partitions
+     * @param limit the file position at which the scan ends
+     * @param expectedOffset the first batch's base offset, or {@link BatchRules#ANY_OFFSET}
+     * @param lastLeaderEpoch the previous batch's epoch, or -1 if unknown
+     * @param bufferBytes {@link #SHORT_READ_BYTES} or {@link #LONG_READ_BYTES}. A shorter range
+     *     gets a smaller buffer, because a node can have thousands of small partitions.
      */
     public BatchScanner(
             LogBytes file,
@@ -64,9 +64,9 @@ public final class BatchScanner {
     }
 
     /**
-     * The same through a buffer of the caller's.
+     * Creates a scanner that uses the caller's buffer.
      *
-     * @param buffer its bytes up to the limit were read from {@code position} on
+     * @param buffer holds the file's bytes from {@code position} on, up to the buffer's limit
      */
     public BatchScanner(
             LogBytes file,
@@ -86,10 +86,10 @@ public final class BatchScanner {
     }
 
     /**
-     * Goes on to the next batch.
+     * Advances to the next batch.
      *
-     * @return false at the limit, or where no batch can be: then {@link #problem} says why, and
-     *     {@link #endPosition} is where it should start
+     * @return false at the limit or at an invalid batch. In the second case {@link #problem} gives
+     *     the reason, and {@link #endPosition} is where that batch starts.
      */
     public boolean next() throws IOException {
         if (problem != null || endPosition == limit) {
@@ -116,7 +116,7 @@ public final class BatchScanner {
         return true;
     }
 
-    /** The batch that {@link #next} found. */
+    /** The header of the current batch. */
     public RecordBatchHeader header() {
         if (header == null) {
             throw new IllegalStateException("no batch has been found yet");
@@ -124,27 +124,27 @@ public final class BatchScanner {
         return header;
     }
 
-    /** Where the batch starts. */
+    /** The file position of the current batch. */
     public long position() {
         return position;
     }
 
-    /** Where the batch ends, and the next one should start. */
+    /** The file position after the current batch. */
     public long endPosition() {
         return endPosition;
     }
 
-    /** Offset that the next batch should begin with. */
+    /** The base offset that the next batch must have. */
     public long nextOffset() {
         return expectedOffset;
     }
 
-    /** Why the scan ended before the limit; null if it did not. */
+    /** Why the scan stopped before the limit, or null if it did not. */
     public @Nullable String problem() {
         return problem;
     }
 
-    /** Reads the batch's bytes and tells whether the CRC in its header is theirs. */
+    /** Reads the current batch, and returns whether it matches the CRC in its header. */
     public boolean crcMatches() throws IOException {
         CRC32C crc = new CRC32C();
         long at = position + RecordBatchHeader.ATTRIBUTES_POSITION;
@@ -162,7 +162,7 @@ public final class BatchScanner {
         return (int) crc.getValue() == header().crc();
     }
 
-    /** The marker that the batch is; empty for any other batch. */
+    /** Parses the current batch as a transaction marker. Empty if it is not one. */
     public Optional<TransactionMarker> marker() throws IOException {
         int size = header().sizeBytes();
         boolean fits = header().isControl() && size <= buffer.capacity() && fill(size);
@@ -187,8 +187,8 @@ public final class BatchScanner {
     }
 
     /**
-     * At the end of a page, where a header fits before it: a look at one header that reached into
-     * the next page would be a second request to the disk, and start the kernel's reading ahead.
+     * Ends a read at a page boundary if a header still fits before it. Reading into the next page
+     * would cost a second disk request, and trigger the kernel's readahead.
      */
     private long readEnd(long at) {
         long full = at + buffer.capacity();

@@ -2,10 +2,10 @@ package io.kq.log.segment;
 
 import io.kq.protocol.record.RecordBatchHeader;
 
-/** Is shown the batches of a log in their order by whoever reads through its files. */
+/** Receives a log's batches in offset order during a scan of its files. */
 @FunctionalInterface
 public interface BatchSink {
 
-    /** One batch, and where it starts. */
+    /** Receives a batch's header and its position in the segment. */
     void onBatch(RecordBatchHeader header, Segment segment, long position);
 }

@@ -4,19 +4,22 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Whole batches of a segment, next to each other, in memory. One appender adds to them, any thread
- * reads what it holds.
+ * A reference-counted buffer from the {@link TailMemory} pool, with a copy of consecutive batches
+ * of one segment. One appender adds batches, and any thread that holds a reference may read them.
  */
 public final class KeptBytes {
 
     private final TailMemory memory;
     private final ByteBuffer bytes;
 
-    /** Where the log ended when this began. */
+    /** The log position of the buffer's first byte. */
     private final LogTail start;
 
-    /** Readers, and the memory until it takes this piece back. At 0 the bytes are another's. */
-    private final AtomicInteger holders = new AtomicInteger(1);
+    /**
+     * One reference for each user, and one for the pool until it evicts this buffer. At 0 the
+     * memory may be reused.
+     */
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     private volatile int size;
     private volatile boolean read;
@@ -27,31 +30,31 @@ public final class KeptBytes {
         this.start = start;
     }
 
-    /** False if the memory has taken the piece back. Else {@link #release} is owed. */
-    private boolean hold() {
-        int now = holders.get();
-        while (now > 0 && !holders.compareAndSet(now, now + 1)) {
-            now = holders.get();
+    /** Takes a reference, which needs a {@link #release}. False if the buffer has been freed. */
+    private boolean tryRetain() {
+        int now = refCount.get();
+        while (now > 0 && !refCount.compareAndSet(now, now + 1)) {
+            now = refCount.get();
         }
         return now > 0;
     }
 
-    /** To be called once by each who holds it. */
+    /** Releases one reference. The last one returns the memory to the pool. */
     public void release() {
-        if (holders.decrementAndGet() == 0) {
+        if (refCount.decrementAndGet() == 0) {
             memory.give(bytes);
         }
     }
 
-    /** Whether anybody ever read of it. */
+    /** Whether any reader has used this buffer. */
     boolean wasRead() {
         return read;
     }
 
     /**
-     * Adds a batch that is about to be written; nobody asks for it before it is. If the write
-     * fails, the next batch comes to the same place, here as in the file. False if it does not fit
-     * behind what is here, or the piece was taken back.
+     * Copies a batch that is about to be written. No reader asks for it until it is. If the write
+     * fails, the next batch takes the same position, here as in the file. Returns false if the
+     * batch does not continue this buffer or does not fit, or if the buffer has been freed.
      */
     boolean add(LogTail tail, StampedBatch batch) {
         long end = tail.positionBytes() - start.positionBytes();
@@ -59,7 +62,7 @@ public final class KeptBytes {
                 tail.segmentBaseOffset() == start.segmentBaseOffset()
                         && end <= size
                         && batch.header().sizeBytes() <= bytes.capacity() - end;
-        if (!follows || !hold()) {
+        if (!follows || !tryRetain()) {
             return false;
         }
         int at = (int) end;
@@ -73,20 +76,22 @@ public final class KeptBytes {
         return true;
     }
 
-    /** Holds it for a reader if it has all of these batches. */
+    /** Takes a reference for a reader if the buffer contains the whole range. */
     boolean holdFor(long segmentBaseOffset, BatchRange range) {
-        boolean here =
+        boolean contained =
                 segmentBaseOffset == start.segmentBaseOffset()
                         && range.position() >= start.positionBytes()
                         && range.endPosition() <= start.positionBytes() + size;
-        if (!here || !hold()) {
+        if (!contained || !tryRetain()) {
             return false;
         }
         read = true;
         return true;
     }
 
-    /** So many from {@code position} in the segment on, where they are. */
+    /**
+     * Returns a view of {@code count} bytes from {@code position} in the segment, without copying.
+     */
     public ByteBuffer at(long position, int count) {
         return bytes.slice((int) (position - start.positionBytes()), count);
     }

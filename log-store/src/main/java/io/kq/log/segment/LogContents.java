@@ -4,27 +4,34 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Invariant;
 
 /**
- * What a log holds, as its readers see it. Written under the log's lock, read by any thread. An
- * append publishes in this order: bytes in the file, the segment's size, the tail; so whoever has
- * read the tail finds everything below it.
+ * The state of a log that its readers see: segments, start offset and end. Any thread reads it
+ * without a lock, and the log's locks serialize the writers.
+ *
+ * <p>An append writes the bytes to the file, then publishes the segment's size, and then the tail.
+ * A reader that has read the tail therefore finds every batch below it.
  */
 public final class LogContents {
 
-    /** Oldest first; replaced by a roll or a cut. Published before the tail that needs it. */
+    /** Oldest first. A new list is published before any tail that points into it. */
     private volatile SegmentList segments;
 
-    /** The log's end. Moved last. */
+    /** The end of the log. An append updates it last. */
     private volatile LogTail tail;
 
-    /** First record that still exists. Invariant: {@code <= tail.endOffset()}. */
+    /**
+     * The offset of the first record that is not deleted. Invariant: {@code <= tail.endOffset()}.
+     */
     private volatile long logStartOffset;
 
-    /** Below it no record has a key of a later one below it. Only a hint: it may be too low. */
+    /**
+     * The cleaner's checkpoint: below it, each key occurs once. It is a hint, and may be too low.
+     */
     private volatile long compactedTo;
 
     /**
-     * How often a cut began or ended, so odd while one is under way: what is read beside a cut
-     * proves nothing.
+     * The truncation counter. It is incremented when a truncation begins and when it ends, like a
+     * seqlock, so it is odd during one. Invalid bytes that are read during a truncation are not
+     * corruption.
      */
     private volatile int cutCount;
 
@@ -59,8 +66,8 @@ public final class LogContents {
         segments = replaced;
     }
 
-    public void tail(LogTail moved) {
-        tail = moved;
+    public void tail(LogTail newValue) {
+        tail = newValue;
     }
 
     /** Publishes a batch that was written at the tail. */
@@ -82,42 +89,42 @@ public final class LogContents {
         Invariant.check(logStartOffset <= before.endOffset(), "the log starts after %s", before);
     }
 
-    public void logStartOffset(long moved) {
-        Invariant.check(moved <= tail.endOffset(), "log start %d is after %s", moved, tail);
-        logStartOffset = moved;
+    public void logStartOffset(long newValue) {
+        Invariant.check(newValue <= tail.endOffset(), "log start %d is after %s", newValue, tail);
+        logStartOffset = newValue;
     }
 
     public long compactedTo() {
         return compactedTo;
     }
 
-    public void compactedTo(long moved) {
-        compactedTo = moved;
+    public void compactedTo(long newValue) {
+        compactedTo = newValue;
     }
 
-    /** What of the end is in memory, too. */
+    /** The in-memory copy of the newest batches. */
     public RecentBytes recentBytes() {
         return recentBytes;
     }
 
-    /** Other than before if the log was cut since. */
+    /** The truncation counter. A changed value means that the log was truncated in between. */
     public int cutCount() {
         return cutCount;
     }
 
-    /** Whether files are being cut, and may not be what the segments here say. */
+    /** Whether a truncation is in progress, so that the files may not match the segment list. */
     public boolean isBeingCut() {
         return cutCount % 2 != 0;
     }
 
-    /** The files are about to be cut. Under the log's lock. */
+    /** Marks the start of a truncation. The caller holds the append lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one writer at a time
     public void cutBegins() {
         cutCount++;
         recentBytes.clear();
     }
 
-    /** The segments here are those of the files again. Under the log's lock. */
+    /** Marks that the segment list matches the files again. The caller holds the append lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one writer at a time
     public void cutEnds() {
         cutCount++;

@@ -4,14 +4,14 @@ import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Invariant;
 
 /**
- * The end of a log, or a point in it, with what can only be known by having seen everything before
- * it. A value: published whole, so that no reader sees half of an append.
+ * The end of a log, or another position in it, with the state that has accumulated up to there. It
+ * is immutable and published as a whole, so no reader sees half of an append.
  *
- * @param endOffset exclusive
- * @param segmentBaseOffset of the segment it lies in, -1 if there is none
- * @param positionBytes in that segment
- * @param lastLeaderEpoch of the batch before it, -1 if there is none
- * @param maxTimestampMillis largest timestamp before it, -1 if there is none
+ * @param endOffset the offset of the next batch
+ * @param segmentBaseOffset the base offset of the position's segment, or -1 if there is none
+ * @param positionBytes the position within that segment
+ * @param lastLeaderEpoch the previous batch's leader epoch, or -1 if there is none
+ * @param maxTimestampMillis the largest timestamp so far, or -1 if there is none
  */
 public record LogTail(
         long endOffset,
@@ -20,12 +20,12 @@ public record LogTail(
         int lastLeaderEpoch,
         long maxTimestampMillis) {
 
-    /** Of a log without segments. */
+    /** Returns the tail of a log without segments. */
     public static LogTail empty(long startOffset) {
         return new LogTail(startOffset, -1, 0, -1, -1);
     }
 
-    /** After one more batch that starts here. */
+    /** Returns the tail after a batch that starts at this position. */
     public LogTail plus(RecordBatchHeader header) {
         return new LogTail(
                 header.nextOffset(),
@@ -46,7 +46,7 @@ public record LogTail(
                 positionBytes, active.sizeBytes(), "tail position == segment size", active.path());
     }
 
-    /** The same point, at the start of a new segment. */
+    /** Returns the same offset at the start of a new segment. */
     public LogTail rolled() {
         return new LogTail(endOffset, endOffset, 0, lastLeaderEpoch, maxTimestampMillis);
     }

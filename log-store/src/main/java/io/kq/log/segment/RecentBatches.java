@@ -5,10 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the last batches of the active segment are, one by one, so that readers at the end of the
- * log need neither the index nor the file to find what to send. A ring that grows to its bound from
- * nothing, since most partitions of a node are idle. Any thread; each call takes a lock for well
- * under a microsecond.
+ * A dense index of the active segment's newest batches. It lets readers near the log end locate
+ * batches without the sparse index or the file. It is a ring buffer that starts empty and grows to
+ * its limit, because most partitions of a node are idle. Thread-safe; each call holds the monitor
+ * for well under a microsecond.
  */
 final class RecentBatches {
 
@@ -20,13 +20,15 @@ final class RecentBatches {
     private long[] endPositions = {};
     private int[] sizes = {};
 
-    /** For each batch, how much the directory had taken in before it. */
+    /**
+     * Each batch's append mark: the total bytes appended to the data directory before its write.
+     */
     private long[] marks = {};
 
-    /** Batches ever added since the last cut; the newest is at {@code (added - 1) % length}. */
+    /** The ordinal of the next batch. The newest is at {@code (added - 1) % length}. */
     private long added;
 
-    /** Batches that can be asked for. Invariant: {@code count <= length of the arrays}. */
+    /** The number of batches in the ring. Invariant: {@code count <= length of the arrays}. */
     private int count;
 
     synchronized void add(RecordBatchHeader header, long endPosition, long mark) {
@@ -43,15 +45,15 @@ final class RecentBatches {
         count = Math.min(count + 1, baseOffsets.length);
     }
 
-    /** Forgets everything, after the file was cut. */
+    /** Drops all entries after a truncation. */
     synchronized void clear() {
         count = 0;
     }
 
     /**
-     * The batches from the one that contains {@code fromOffset}, bounded as {@code
-     * PartitionLog.read} says. Null if they are not all known here; empty if the first one ends
-     * after the bound.
+     * Finds the batches from the one that contains {@code fromOffset}, within the limits of {@code
+     * PartitionLog.read}. Returns null if that batch is not in the ring, and an empty range if it
+     * ends after {@code upperBound}.
      */
     synchronized @Nullable BatchRange find(long fromOffset, long upperBound, int maxBytes) {
         long low = numberOf(fromOffset);
@@ -73,13 +75,15 @@ final class RecentBatches {
                 position, endPositions[slot(last)], baseOffsets[first], nextOffsets[slot(last)]);
     }
 
-    /** The mark of the batch that contains {@code offset}; -1 if it is not known here. */
+    /**
+     * Returns the append mark of the batch that contains {@code offset}, or -1 if it is not here.
+     */
     synchronized long markAt(long offset) {
         long number = numberOf(offset);
         return number < 0 ? -1 : marks[slot(number)];
     }
 
-    /** The first batch that ends after {@code offset}; -1 if it is not known here. */
+    /** Returns the ordinal of the batch that contains {@code offset}, or -1 if it is not here. */
     private long numberOf(long offset) {
         if (count == 0 || offset < baseOffsets[slot(added - count)]) {
             return -1;

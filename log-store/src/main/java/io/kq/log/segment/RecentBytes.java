@@ -4,37 +4,42 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes that a log was appended last, for those who read along: each follower would read them
- * from the file again. Kept as long as somebody does. The appender adds, under the log's lock; any
- * thread reads.
+ * Caches a log's newest bytes in up to two buffers, so that caught-up followers and consumers do
+ * not each read them from the file. Caching starts when a reader asks for data near the log end,
+ * and stops when a buffer fills without having been read.
+ *
+ * <p>The appender adds batches under the append lock, and any thread reads.
  */
 public final class RecentBytes {
 
-    /** Who is further behind finds nothing here. */
+    /** A reader that is further behind the log end does not use the cache. */
     private static final long NEAR_BYTES = 2L * TailMemory.PIECE_BYTES;
 
     private final TailMemory memory;
 
-    private volatile boolean wanted;
+    private volatile boolean hasReaders;
     private volatile @Nullable KeptBytes newest;
-    private volatile @Nullable KeptBytes before;
+    private volatile @Nullable KeptBytes previous;
 
     public RecentBytes(TailMemory memory) {
         this.memory = memory;
     }
 
-    /** {@link #add(LogTail, StampedBatch)} for batches that follow each other. */
+    /** Calls {@link #add(LogTail, StampedBatch)} for consecutive batches. */
     public void add(LogTail tail, List<StampedBatch> run) {
         LogTail end = tail;
-        for (int i = 0; wanted && i < run.size(); i++) {
+        for (int i = 0; hasReaders && i < run.size(); i++) {
             end = i == 0 ? tail : end.plus(run.get(i - 1).header());
             add(end, run.get(i));
         }
     }
 
-    /** Takes a copy of a batch before it is written behind {@code tail}: writing uses it up. */
+    /**
+     * Copies a batch that will be written at {@code tail}. It must be called before the write,
+     * which consumes the batch's buffers.
+     */
     public void add(LogTail tail, StampedBatch batch) {
-        if (!wanted) {
+        if (!hasReaders) {
             return;
         }
         KeptBytes last = newest;
@@ -42,45 +47,47 @@ public final class RecentBytes {
             return;
         }
         if (last != null && !last.wasRead()) {
-            wanted = false;
+            hasReaders = false;
             clear();
             return;
         }
-        memory.end(before);
+        memory.end(previous);
         boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
         KeptBytes next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {
-            next = null; // There is no memory to speak of.
+            next = null; // The pool has already evicted the buffer.
         }
-        before = last;
+        previous = last;
         newest = next;
     }
 
     /**
-     * These batches, held for the caller, who owes a release; null: they are to be read from the
-     * file.
+     * Returns the buffer that has these batches, which the caller must release, or null if they
+     * have to be read from the file.
      *
-     * @param tail the log's end, now or a moment ago
+     * @param tail the end of the log; it may be slightly stale
      */
     public @Nullable KeptBytes find(LogTail tail, long segmentBaseOffset, BatchRange range) {
         if (segmentBaseOffset != tail.segmentBaseOffset()
                 || tail.positionBytes() - range.position() > NEAR_BYTES) {
             return null;
         }
-        wanted = true;
+        hasReaders = true;
         KeptBytes last = newest;
         if (last != null && last.holdFor(segmentBaseOffset, range)) {
             return last;
         }
-        KeptBytes older = before;
+        KeptBytes older = previous;
         return older != null && older.holdFor(segmentBaseOffset, range) ? older : null;
     }
 
-    /** The log was cut, or a write failed: other batches will lie where these did. */
+    /**
+     * Drops the cache after a truncation or a failed write, because the positions will be reused.
+     */
     public void clear() {
-        memory.end(before);
+        memory.end(previous);
         memory.end(newest);
         newest = null;
-        before = null;
+        previous = null;
     }
 }

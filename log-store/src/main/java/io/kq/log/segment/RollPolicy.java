@@ -4,10 +4,10 @@ import io.kq.protocol.record.RecordBatchHeader;
 import java.time.Duration;
 
 /**
- * When a new segment is begun. Pure.
+ * Decides when a log rolls a new segment. Pure.
  *
- * @param segmentBytes a segment does not grow over this, unless by a single batch
- * @param segmentAge a segment whose first batch is older takes no more
+ * @param segmentBytes the size limit of a segment, which only a single oversized batch exceeds
+ * @param segmentAge a segment is rolled when its first batch is older than this
  */
 public record RollPolicy(long segmentBytes, Duration segmentAge) {
 
@@ -16,7 +16,7 @@ public record RollPolicy(long segmentBytes, Duration segmentAge) {
 
     private static final long SMALL_SEGMENT_BYTES = 1 << 20;
 
-    /** Whether a batch of {@code batchBytes} goes into a new segment, by size or by arrival. */
+    /** Whether a batch of {@code batchBytes} needs a new segment, by size or by wall-clock age. */
     public boolean rollsBefore(int batchBytes, Segment active, long nowMillis) {
         long size = active.sizeBytes();
         if (size == 0) {
@@ -26,16 +26,21 @@ public record RollPolicy(long segmentBytes, Duration segmentAge) {
                 || nowMillis - active.startedMillis() >= segmentAge.toMillis();
     }
 
-    /** Whether timestamps may roll the log now. Widely spread ones must not cost a file each. */
+    /**
+     * Whether timestamps may roll the log now. The limit keeps widely spread timestamps from
+     * creating a file per batch.
+     */
     public static boolean allowsTimestampRoll(int segmentCount, long activeBytes) {
         return segmentCount < MANY_SEGMENTS || activeBytes >= SMALL_SEGMENT_BYTES;
     }
 
     /**
-     * Whether a batch is too late for a segment. A marker never is: it has the broker's time, so
-     * each transaction of old records would get a segment.
+     * Whether a batch's timestamp is more than the segment age after that of the segment's first
+     * batch. Markers are exempt: they carry the broker's time, so each transaction of old records
+     * would roll a segment.
      *
-     * @param firstTimestampMillis of the segment's first batch; negative: it has none
+     * @param firstTimestampMillis the timestamp of the segment's first batch; negative if it has
+     *     none
      */
     public boolean isTooLate(RecordBatchHeader batch, long firstTimestampMillis) {
         return firstTimestampMillis >= 0

@@ -5,19 +5,22 @@ import io.kq.protocol.record.BatchBytes;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Chooses the batches that one write puts into one segment (ADR 37). Pure. */
+/**
+ * Chooses a <em>run</em>: the consecutive batches that one system call writes to one segment (ADR
+ * 37). Pure.
+ */
 public final class RunChoice {
 
-    /** What differs between a client's batches and a leader's. */
+    /** The rules that differ between appends from a client and appends replicated from a leader. */
     public interface Rules {
 
         /** Whether {@code next} may share a write with the batch before it. */
         boolean joins(BatchBytes last, BatchBytes next);
 
         /**
-         * The batch as it is stored in a log that ends at {@code end}.
+         * Returns the batch as it will be stored in a log that ends at {@code end}.
          *
-         * @throws RejectedException if it may not stand there
+         * @throws RejectedException if it cannot be appended there
          */
         StampedBatch stamp(BatchBytes batch, LogTail end);
     }
@@ -25,10 +28,10 @@ public final class RunChoice {
     private RunChoice() {}
 
     /**
-     * The first of {@code batches}, and those behind it for as long as the rules and the room in
-     * the segment allow. One that is refused ends the run: it is the first of the next.
+     * Returns the first batch, and those that follow while the rules and the segment's size allow.
+     * A rejected batch ends the run, and its error is thrown when it starts the next one.
      *
-     * @throws RejectedException if the first is refused
+     * @throws RejectedException if the first batch is rejected
      */
     public static List<StampedBatch> of(
             List<BatchBytes> batches, LogTail tail, long segmentBytes, Rules rules) {
@@ -44,7 +47,7 @@ public final class RunChoice {
             }
             try {
                 run.add(rules.stamp(next, end));
-            } catch (RejectedException refused) {
+            } catch (RejectedException rejected) {
                 break;
             }
         }

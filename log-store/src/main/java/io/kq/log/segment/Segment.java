@@ -13,13 +13,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One segment: a file that is a plain concatenation of batches. One appender at a time (the owner
- * of the partition's log), readers on any thread. Sealed by the next segment: then it never
- * changes.
+ * A log segment: a file of concatenated record batches. One thread appends at a time, and any
+ * thread may read. A segment is sealed when the next one is rolled, and then changes only if the
+ * log is truncated.
  */
 public final class Segment {
 
-    /** No batch seen yet. */
+    /** The timestamp of a segment that has none. */
     private static final long NONE = -1;
 
     private static final long UNKNOWN = Long.MIN_VALUE;
@@ -27,22 +27,22 @@ public final class Segment {
     private final SegmentName name;
     private final SegmentFile file;
 
-    /** When its first batch was appended, by wall clock; moved by the appender only. */
+    /** The wall-clock time at which the first batch was appended. Only the appender writes it. */
     private volatile long startedMillis;
 
     /**
-     * End of the last whole batch. Moved by the appender after a write succeeded, so bytes below it
-     * are whole batches for every reader; the file may be longer for a moment.
+     * The end of the last complete batch. The appender advances it after a write has succeeded, so
+     * readers never see a partial batch, although the file may briefly be longer.
      */
     private volatile long sizeBytes;
 
     /**
-     * Largest timestamp of its batches, as far as this process saw them all; {@link #UNKNOWN}: it
-     * did not. A cut leaves it as it was, which is never too small.
+     * The largest timestamp of the batches, or {@link #UNKNOWN} until this process has seen them
+     * all. A truncation leaves it unchanged, so it can be too large but never too small.
      */
     private volatile long newestTimestampMillis;
 
-    /** Largest timestamp of its first batch; {@link #UNKNOWN}: it has to be read. */
+    /** The max timestamp of the first batch, or {@link #UNKNOWN} until it is read. */
     private volatile long firstTimestampMillis = UNKNOWN;
 
     /** Null once sealed. */
@@ -56,7 +56,7 @@ public final class Segment {
         this.startedMillis = startedMillis;
     }
 
-    /** Makes the file of a new segment. */
+    /** Creates an empty segment and its file. */
     public static Segment create(
             OpenFiles openFiles, Path directory, long baseOffset, long nowMillis)
             throws IOException {
@@ -65,7 +65,7 @@ public final class Segment {
         return new Segment(name, file, 0, nowMillis);
     }
 
-    /** A segment that exists; its file is opened when it is first needed. */
+    /** Wraps an existing segment file, which is opened on first use. */
     public static Segment existing(
             SegmentFile file, SegmentName name, long sizeBytes, long startedMillis) {
         return new Segment(name, file, sizeBytes, startedMillis);
@@ -75,7 +75,7 @@ public final class Segment {
         return name.baseOffset();
     }
 
-    /** How often compaction has written it anew. */
+    /** The generation in the file's name. It is 0 until compaction rewrites the segment. */
     public int generation() {
         return name.generation();
     }
@@ -115,12 +115,12 @@ public final class Segment {
                 file.unpin();
             }
         } catch (IOException unreadable) {
-            // It must not fail appends. The segment ages by arrival, and reads report the fault.
+            // This must not fail appends. The segment ages by wall clock, and reads report the
+            // fault.
             return NONE;
         }
     }
 
-    /** The file behind it. */
     public SegmentFile file() {
         return file;
     }
@@ -130,10 +130,10 @@ public final class Segment {
     }
 
     /**
-     * Writes batches at the end, by one call of the kernel. If it throws, nothing was appended:
-     * what may have been written of them lies behind the end, and {@link #cutBack} removes it.
+     * Appends batches with one gathering write. If it throws, the segment's size is unchanged, and
+     * {@link #cutBack} removes any bytes that were written.
      *
-     * @param mark how much the directory has taken in
+     * @param mark the append mark: the total bytes appended to the data directory so far
      */
     public void append(List<StampedBatch> run, long nowMillis, long mark) throws IOException {
         long position = sizeBytes;
@@ -164,23 +164,25 @@ public final class Segment {
         sizeBytes = end;
     }
 
-    /** Largest timestamp of its records, -1 if none has one; empty: it has to be read. */
+    /**
+     * The largest timestamp, or -1 if no record has one. Empty if the segment has to be scanned.
+     */
     public OptionalLong newestTimestampMillis() {
         long newest = newestTimestampMillis;
         return newest == UNKNOWN ? OptionalLong.empty() : OptionalLong.of(newest);
     }
 
-    /** Takes note of what was read of a sealed segment. */
+    /** Caches the result of scanning a sealed segment. */
     public void newestTimestampMillis(long found) {
         newestTimestampMillis = found;
     }
 
-    /** Removes from the file what a failed append may have left behind the end. */
+    /** Truncates the file to the segment's size, to remove what a failed append has left. */
     public void cutBack() throws IOException {
         truncateFile(sizeBytes);
     }
 
-    /** Cuts off everything from {@code position} on, which must be the start of a batch. */
+    /** Removes everything from {@code position} on, which must be the start of a batch. */
     public void truncate(long position) throws IOException {
         sizeBytes = position;
         RecentBatches batches = recent;
@@ -199,7 +201,7 @@ public final class Segment {
         }
     }
 
-    /** Makes everything written so far durable. Blocking; beside an append it may miss that one. */
+    /** Makes everything written so far durable, except perhaps a concurrent append. Blocking. */
     public void sync() throws IOException {
         LogFile open = file.pin();
         try {
@@ -209,12 +211,12 @@ public final class Segment {
         }
     }
 
-    /** Ends appends: another segment follows. */
+    /** Marks the segment as no longer active, and drops its index of recent batches. */
     public void seal() {
         recent = null;
     }
 
-    /** Takes appends again, after the segment that followed was cut off. */
+    /** Makes the segment active again, after a truncation has removed the later ones. */
     public void unseal() {
         if (recent == null) {
             recent = new RecentBatches();
@@ -222,15 +224,15 @@ public final class Segment {
     }
 
     /**
-     * The batches from the one that contains {@code fromOffset}, if the last appends of this
-     * process cover it; null if not.
+     * Finds the batches from the one that contains {@code fromOffset} among the most recent
+     * appends, without I/O. Returns null if it is not one of them.
      */
     public @Nullable BatchRange findRecent(long fromOffset, long upperBound, int maxBytes) {
         RecentBatches batches = recent;
         return batches == null ? null : batches.find(fromOffset, upperBound, maxBytes);
     }
 
-    /** The mark of the batch at {@code offset} if {@link #findRecent} knows it; otherwise -1. */
+    /** Returns the append mark of the batch at {@code offset} if it is a recent one, or else -1. */
     long recentMarkAt(long offset) {
         RecentBatches batches = recent;
         return batches == null ? -1 : batches.markAt(offset);

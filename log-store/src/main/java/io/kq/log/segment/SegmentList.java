@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The segments of a log in offset order. Immutable; its owner replaces it.
+ * An immutable list of a log's segments. The log publishes a new list for each change.
  *
- * @param all by base offset; the last one is active
+ * @param all ordered by base offset; the last one is the active segment
  */
 public record SegmentList(List<Segment> all) {
 
@@ -14,7 +14,7 @@ public record SegmentList(List<Segment> all) {
         all = List.copyOf(all);
     }
 
-    /** No segments: nothing was ever appended. */
+    /** The list of a log without segments. */
     public static SegmentList empty() {
         return new SegmentList(List.of());
     }
@@ -43,7 +43,10 @@ public record SegmentList(List<Segment> all) {
         return high;
     }
 
-    /** Size of the segments from the one with record {@code from} to before that at {@code to}. */
+    /**
+     * The total size of the segments, from the one that contains offset {@code from} to the last
+     * that starts below {@code to}.
+     */
     public long bytesBetween(long from, long to) {
         long bytes = 0;
         int first = Math.max(floorIndex(from), 0);
@@ -53,24 +56,27 @@ public record SegmentList(List<Segment> all) {
         return bytes;
     }
 
-    /** With one more at the end. */
+    /** Returns a list with {@code segment} appended. */
     public SegmentList plus(Segment segment) {
         List<Segment> more = new ArrayList<>(all);
         more.add(segment);
         return new SegmentList(more);
     }
 
-    /** The first {@code count} of them. */
+    /** Returns the first {@code count} segments. */
     public SegmentList first(int count) {
         return new SegmentList(all.subList(0, count));
     }
 
-    /** All but the first {@code count}. */
+    /** Returns all but the first {@code count} segments. */
     public SegmentList without(int count) {
         return new SegmentList(all.subList(count, all.size()));
     }
 
-    /** With {@code segment} in place of {@code count} of them, from the one at {@code first}. */
+    /**
+     * Returns a list in which {@code segment} replaces {@code count} segments from index {@code
+     * first}.
+     */
     public SegmentList replaced(int first, int count, Segment segment) {
         List<Segment> changed = new ArrayList<>(all);
         changed.subList(first, first + count).clear();
@@ -78,14 +84,11 @@ public record SegmentList(List<Segment> all) {
         return new SegmentList(changed);
     }
 
-    /**
-     * Offset after the last one that segment {@code index} can hold, the log's end for the last.
-     */
+    /** The exclusive end offset of a segment: the next one's base offset, or the log end offset. */
     public long endOffset(int index, long logEndOffset) {
         return index + 1 < all.size() ? all.get(index + 1).baseOffset() : logEndOffset;
     }
 
-    /** Bytes of all of them. */
     public long sizeBytes() {
         long total = 0;
         for (Segment segment : all) {
@@ -95,9 +98,9 @@ public record SegmentList(List<Segment> all) {
     }
 
     /**
-     * How much the directory had taken in before the batch at {@code offset}, if it is one of the
-     * last appends, which are read without the index; otherwise -1. The index has only sparse
-     * marks, and in a quiet partition its last one is much older than the newest batch.
+     * Returns the append mark of the batch at {@code offset} if it is one of the active segment's
+     * recent batches, or else -1. The sparse index has marks too, but in a quiet partition its last
+     * entry is much older than the newest batch.
      */
     public long recentMarkAt(long offset) {
         return isEmpty() ? -1 : last().recentMarkAt(offset);

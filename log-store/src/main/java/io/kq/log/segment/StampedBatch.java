@@ -11,11 +11,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch as it goes to the file.
+ * A batch that has its offset and leader epoch, and is ready to be written.
  *
- * @param header what its first 61 bytes say
- * @param parts its bytes, for one gathering write; those of the sender are not copied, and stay the
- *     sender's
+ * @param header its parsed header
+ * @param parts its bytes, for a gathering write. The sender's buffers are not copied, and the
+ *     sender still owns them.
  * @param marker null unless the batch ends a transaction
  */
 @SuppressWarnings("ArrayRecordComponent")
@@ -23,7 +23,7 @@ public record StampedBatch(
         RecordBatchHeader header, ByteBuffer[] parts, @Nullable TransactionMarker marker) {
     private static final short LOG_APPEND_TIME = 0x08;
 
-    /** With the offset and epoch that the leader gives it, which no CRC covers. */
+    /** Assigns the base offset and leader epoch. The CRC does not cover them, so it stays valid. */
     public static StampedBatch byLeader(BatchBytes batch, long baseOffset, int leaderEpoch) {
         RecordBatchHeader sent = batch.header();
         RecordBatchHeader header =
@@ -45,13 +45,13 @@ public record StampedBatch(
     }
 
     /**
-     * Also with the time of the append in place of the producer's, and the CRC that this needs. No
-     * record is rewritten: readers take the batch's time for all of them.
+     * As {@link #byLeader}, and also sets the log append time and recomputes the CRC. No record is
+     * rewritten, because consumers apply the batch's timestamp to all of them.
      */
     public static StampedBatch byLeaderAt(
             BatchBytes batch, long baseOffset, int leaderEpoch, long nowMillis) {
         RecordBatchHeader sent = batch.header();
-        RecordBatchHeader draft = timed(sent, baseOffset, leaderEpoch, nowMillis, 0);
+        RecordBatchHeader draft = withAppendTime(sent, baseOffset, leaderEpoch, nowMillis, 0);
         ByteBuffer[] parts = batch.stampedWith(draft);
         CRC32C crc = new CRC32C();
         crc.update(
@@ -61,12 +61,12 @@ public record StampedBatch(
             crc.update(parts[i].duplicate());
         }
         RecordBatchHeader header =
-                timed(sent, baseOffset, leaderEpoch, nowMillis, (int) crc.getValue());
+                withAppendTime(sent, baseOffset, leaderEpoch, nowMillis, (int) crc.getValue());
         header.write(parts[0], parts[0].position());
         return new StampedBatch(header, parts, markerOf(batch));
     }
 
-    /** As another leader stamped it. */
+    /** Wraps a replicated batch, which keeps its offset and leader epoch. */
     public static StampedBatch asSent(BatchBytes batch) {
         return new StampedBatch(batch.header(), batch.views(), markerOf(batch));
     }
@@ -77,7 +77,7 @@ public record StampedBatch(
                 : null;
     }
 
-    /** Of all these together. */
+    /** Returns the total size of the batches. */
     public static int sizeBytes(List<StampedBatch> run) {
         int bytes = 0;
         for (int i = 0; i < run.size(); i++) {
@@ -86,7 +86,7 @@ public record StampedBatch(
         return bytes;
     }
 
-    /** The bytes of all these, for one gathering write. */
+    /** Returns the buffers of all the batches, for one gathering write. */
     static ByteBuffer[] parts(List<StampedBatch> run) {
         if (run.size() == 1) {
             return run.get(0).parts();
@@ -98,7 +98,7 @@ public record StampedBatch(
         return all.toArray(new ByteBuffer[0]);
     }
 
-    private static RecordBatchHeader timed(
+    private static RecordBatchHeader withAppendTime(
             RecordBatchHeader sent, long baseOffset, int leaderEpoch, long nowMillis, int crc) {
         return new RecordBatchHeader(
                 baseOffset,

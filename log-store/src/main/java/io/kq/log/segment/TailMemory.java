@@ -6,58 +6,62 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded number of pieces of memory outside the heap for what logs were appended last. Made when
- * they are first wanted, then kept; when all are in use the one that was begun first is taken from
- * its log. Any thread.
+ * A bounded pool of direct buffers in which the logs of a data directory cache their newest bytes.
+ * Buffers are allocated on demand and then reused. When none is free, the oldest is evicted from
+ * its log. Thread-safe.
  */
 public final class TailMemory {
 
     static final int PIECE_BYTES = 1 << 20;
 
-    private int piecesMax;
+    private int buffersMax;
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
-    private final Deque<KeptBytes> begun = new ArrayDeque<>();
-    private int made;
+    private final Deque<KeptBytes> inUse = new ArrayDeque<>();
+    private int allocatedCount;
 
-    /** Nothing is made yet. */
+    /** Creates a pool, without allocating yet. */
     public TailMemory(long bytesMax) {
-        this.piecesMax = (int) Math.min(Integer.MAX_VALUE, bytesMax / PIECE_BYTES);
+        this.buffersMax = (int) Math.min(Integer.MAX_VALUE, bytesMax / PIECE_BYTES);
     }
 
-    /** An empty piece for what comes behind {@code tail}; null: all are being read. */
+    /**
+     * Returns an empty buffer for the batches from {@code tail} on, or null if none can be freed.
+     */
     synchronized @Nullable KeptBytes begin(LogTail tail) {
-        if (free.isEmpty() && made < piecesMax) {
-            make();
+        if (free.isEmpty() && allocatedCount < buffersMax) {
+            allocateBuffer();
         }
-        if (free.isEmpty() && !begun.isEmpty()) {
-            begun.remove().release();
+        if (free.isEmpty() && !inUse.isEmpty()) {
+            inUse.remove().release();
         }
         ByteBuffer bytes = free.poll();
         if (bytes == null) {
             return null;
         }
         KeptBytes piece = new KeptBytes(this, bytes, tail);
-        begun.add(piece);
+        inUse.add(piece);
         return piece;
     }
 
-    private void make() {
+    private void allocateBuffer() {
         try {
             free.add(ByteBuffer.allocateDirect(PIECE_BYTES));
-            made++;
+            allocatedCount++;
         } catch (OutOfMemoryError e) {
-            piecesMax = made; // The JVM's bound for memory outside the heap.
+            buffersMax = allocatedCount; // The JVM's direct memory limit is reached.
         }
     }
 
-    /** Its log has no use for it any more; those who read it go on. */
+    /** Drops the pool's reference to a buffer that its log no longer needs. Readers keep theirs. */
     synchronized void end(@Nullable KeptBytes piece) {
-        if (piece != null && begun.remove(piece)) {
+        if (piece != null && inUse.remove(piece)) {
             piece.release();
         }
     }
 
-    /** It is the next to be taken: the processor's caches may still have it. */
+    /**
+     * Returns memory to the pool. It is reused first, because it may still be in the CPU caches.
+     */
     synchronized void give(ByteBuffer bytes) {
         free.addFirst(bytes);
     }

@@ -1,8 +1,8 @@
 /**
- * One segment file and the order of segments: append, scan, roll. Entry types: {@link
- * io.kq.log.segment.Segment}, {@link io.kq.log.segment.SegmentList}, {@link
- * io.kq.log.segment.BatchScanner}. One appender at a time, readers beside it. May call log.io,
- * log.layout, protocol.
+ * Segments and segment lists: appending, scanning and rolling. The entry points are {@link
+ * io.kq.log.segment.Segment}, {@link io.kq.log.segment.SegmentList} and {@link
+ * io.kq.log.segment.BatchScanner}. One thread appends at a time, concurrently with readers. May
+ * import log.io, log.layout and protocol.
  */
 @NullMarked
 package io.kq.log.segment;
