@@ -2,19 +2,19 @@ package io.kq.log.io;
 
 import java.nio.file.Path;
 
-/** Has a file system give a file its blocks before they are written. Any thread; blocking. */
+/** Preallocates disk blocks for files. Thread-safe; methods block. */
 public interface BlockAllocator {
 
     /**
-     * Asks for the blocks of {@code sizeBytes} from {@code position} on. Neither the file's size
-     * nor its bytes change. A failure is not told: the write that needs the blocks meets it again.
+     * Allocates the blocks for {@code sizeBytes} from {@code position}, without changing the file's
+     * size or contents. Failures are ignored, because the write that needs the blocks reports them.
      */
     void allocate(Path file, long position, long sizeBytes);
 
     /**
-     * Gives back the blocks beyond the file's end, if it is still there. Size, bytes and time of
-     * modification stay. <b>Nobody may change its size meanwhile</b>: that change would be undone.
-     * A failure is not told.
+     * Frees the blocks beyond the end of the file, if it still exists. Its size, contents and
+     * modification time are preserved. <b>The size must not change concurrently</b>, or that change
+     * would be undone. Failures are ignored.
      */
     void trim(Path file);
 }

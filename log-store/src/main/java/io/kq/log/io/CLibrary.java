@@ -5,13 +5,13 @@ import com.sun.jna.NativeLibrary;
 import java.io.IOException;
 import java.util.Properties;
 
-/** The way to what the C library has and Java 17 has no method for. Any thread. */
+/** Binds, through JNA, the C library functions for which Java 17 has no API. Thread-safe. */
 public final class CLibrary {
     private CLibrary() {}
 
     /**
-     * Binds the static native methods of a class to the functions of the same names. Blocking:
-     * loads machine code.
+     * Binds the static native methods of a class to the functions of the same names. Blocks while
+     * it loads native code.
      *
      * @throws IOException if that cannot be loaded, or a function is missing
      */

@@ -6,19 +6,23 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * A file behind a file channel. Never mapped: appends through a mapping cost several times more.
+ * A {@link LogFile} on a {@link FileChannel}. It does not use mmap, because appends through a
+ * mapping cost several times more.
  */
 final class ChannelLogFile implements LogFile {
 
     /**
-     * What is read to the heap is copied once more by the JDK: in pieces that the processor's cache
-     * still has then.
+     * The JDK copies a heap read through a direct buffer. Chunks of this size are still in the CPU
+     * cache for that copy.
      */
     private static final long READ_BYTES_MAX = 128 << 10;
 
     private final FileChannel channel;
 
-    /** Where the channel stands, to save a seek per append. Used by the writing thread only. */
+    /**
+     * The channel's position, or -1 if unknown. It saves a seek per append. Only the writer uses
+     * it.
+     */
     private long channelPosition;
 
     ChannelLogFile(FileChannel channel) {

@@ -10,32 +10,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what lies on the disk past the kernel's page cache, where that can be done and pays: to
- * fill the cache costs more processor time than all the rest of a read, and puts out of it what
- * others read. What is read a second time is worth it, and comes through the cache (ADR 19). Any
- * thread; blocking.
+ * Reads cold data with direct I/O where that is supported and worthwhile. Filling the page cache
+ * costs more CPU than the rest of a read, and evicts data that other readers need. Data that is
+ * read a second time is worth caching, so it goes through the page cache (ADR 19). Thread-safe;
+ * reads block.
  */
 public final class DirectReads {
 
-    /** Less is read ahead by the kernel better than by us. */
+    /** Smaller reads are served better by the kernel's readahead. */
     private static final int BYTES_MIN = 128 << 10;
 
     /**
-     * Where one piece was in the cache, and one so far behind it, those between are not asked
-     * about. A single one says little: the kernel reads ahead of whoever reads through the cache.
+     * If a range is cached, and so is the range this far ahead, everything in between is assumed to
+     * be. One probe says little, because the kernel reads ahead of any buffered reader.
      */
     private static final int CACHED_AHEAD_BYTES = 8 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectReads.class);
 
     private final Cache cache;
-    private volatile boolean impossible = !PageCache.isKnown();
+    private volatile boolean unavailable = !PageCache.isKnown();
     private volatile int blockBytes;
 
-    /** Has been done: whatever fails now says nothing of the next read. */
-    private volatile boolean proven;
+    /** Whether a direct read has succeeded. After that, a failure no longer disables direct I/O. */
+    private volatile boolean hasSucceeded;
 
-    /** Tells what need not come from the disk; tests put in their own. */
+    /** Tells whether a range is in the page cache. Tests replace it. */
     @FunctionalInterface
     interface Cache {
         boolean has(FileChannel file, long position, int sizeBytes) throws IOException;
@@ -49,30 +49,30 @@ public final class DirectReads {
         this.cache = cache;
     }
 
-    /** One that always reads through the page cache. */
+    /** Returns an instance that always reads through the page cache. */
     public static DirectReads disabled() {
         DirectReads reads = new DirectReads();
-        reads.impossible = true;
+        reads.unavailable = true;
         return reads;
     }
 
     /**
-     * Reads as {@code open} does, from the disk itself if that is better.
+     * Reads a range of a segment, with direct I/O if that is better, or else through {@code open}.
      *
-     * @param file the one that is {@code open}
-     * @param memory has the bytes after it
-     * @return them, fewer than {@code sizeBytes} where the file ends
+     * @param open the pinned handle of {@code file}
+     * @param memory receives the bytes
+     * @return the bytes, fewer than {@code sizeBytes} if the file ends first
      */
     public ByteBuffer read(
             SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
             throws IOException {
         ByteBuffer target = memory.room(position, sizeBytes);
-        boolean possible =
-                !impossible
+        boolean eligible =
+                !unavailable
                         && sizeBytes >= BYTES_MIN
                         && !file.isReadAgain(position)
                         && !file.isCached(position);
-        if (possible && readBlocks(file, open, memory, position, sizeBytes)) {
+        if (eligible && readBlocks(file, open, memory, position, sizeBytes)) {
             file.wasReadDirectly(position + sizeBytes);
             return target;
         }
@@ -80,13 +80,13 @@ public final class DirectReads {
         return target.flip();
     }
 
-    /** All that was wanted, or nothing. */
+    /** Reads the whole range directly, or returns false so that the caller uses the page cache. */
     private boolean readBlocks(
             SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
             throws IOException {
         int block = blockBytes(file);
         if (block > PieceMemory.BLOCK_BYTES_MAX) {
-            return giveUp(file, "blocks of " + block + " bytes");
+            return disableDirectIo(file, "blocks of " + block + " bytes");
         }
         long start = position - position % block;
         int wanted = (int) (position - start) + sizeBytes;
@@ -111,15 +111,16 @@ public final class DirectReads {
         } catch (NoSuchFileException | ClosedChannelException deletedOrInterrupted) {
             return false;
         } catch (IOException | UnsupportedOperationException e) {
-            // Also a follower that cuts its log meanwhile is a reason.
-            boolean cut = open.sizeBytes() < position + sizeBytes;
-            return !proven && !cut && giveUp(file, e.toString());
+            // A follower's concurrent truncation also fails the read, and must not disable direct
+            // I/O.
+            boolean truncated = open.sizeBytes() < position + sizeBytes;
+            return !hasSucceeded && !truncated && disableDirectIo(file, e.toString());
         }
-        proven = true;
+        hasSucceeded = true;
         return true;
     }
 
-    /** All files of a store are in one file system. */
+    /** Looks the block size up once, because all files of a store are on one file system. */
     private int blockBytes(SegmentFile file) throws IOException {
         if (blockBytes == 0) {
             blockBytes = (int) Files.getFileStore(file.path()).getBlockSize();
@@ -127,11 +128,9 @@ public final class DirectReads {
         return blockBytes;
     }
 
-    /**
-     * Nothing is lost: what fails on the disk fails again, and is told, when it is read as ever.
-     */
-    private boolean giveUp(SegmentFile file, String cause) {
-        impossible = true;
+    /** Disables direct I/O. This hides no disk fault, because the buffered read will report it. */
+    private boolean disableDirectIo(SegmentFile file, String cause) {
+        unavailable = true;
         LOG.info(
                 "Direct I/O is unavailable; reading through the page cache file={} cause={}",
                 file.path(),

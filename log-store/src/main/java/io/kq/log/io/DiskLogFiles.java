@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** Files behind file channels. */
+/** The {@link LogFiles} of the real file system. */
 final class DiskLogFiles implements LogFiles {
 
     @Override

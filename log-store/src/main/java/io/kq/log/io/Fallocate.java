@@ -21,8 +21,8 @@ final class Fallocate implements BlockAllocator {
     private Fallocate() {}
 
     /**
-     * For files in {@code directory}, if that is on ext4: XFS allocates ahead by itself, Btrfs
-     * would no longer compress, and tmpfs would take memory. Blocking: loads machine code.
+     * Returns an allocator if {@code directory} is on ext4. XFS preallocates by itself, Btrfs would
+     * stop compressing, and tmpfs would use memory. Blocks while it loads native code.
      */
     static Optional<BlockAllocator> in(Path directory) {
         try {
@@ -38,7 +38,9 @@ final class Fallocate implements BlockAllocator {
         }
     }
 
-    /** By a descriptor of its own: a channel does not tell its one, and may be closed meanwhile. */
+    /**
+     * Opens its own descriptor, because a channel does not expose one and may be closed meanwhile.
+     */
     @Override
     public void allocate(Path file, long position, long sizeBytes) {
         int descriptor = Libc.open(file.toString(), O_WRONLY | O_CLOEXEC);
@@ -48,7 +50,7 @@ final class Fallocate implements BlockAllocator {
         }
     }
 
-    /** By a cut at the size that it has, which a channel would leave out. */
+    /** Truncates the file to its current size natively, because a channel would skip that call. */
     @Override
     public void trim(Path file) {
         try {

@@ -3,14 +3,14 @@ package io.kq.log.io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Bytes at positions, wherever they come from. Any thread. */
+/** A source of bytes for positional reads. Any thread. */
 @FunctionalInterface
 public interface LogBytes {
 
     /**
-     * Reads into {@code target} from {@code position} on until it is full or the bytes end.
+     * Reads from {@code position} until {@code target} is full or the source ends.
      *
-     * @return bytes read, 0 at or behind their end
+     * @return the number of bytes read; 0 at or after the end
      */
     int read(ByteBuffer target, long position) throws IOException;
 }

@@ -5,28 +5,29 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file as bytes at positions. Writes and truncation by one thread at a time, reads by any
- * beside them. The seam at which tests let a disk fail.
+ * An open file with positional reads and writes. One thread at a time writes or truncates, and any
+ * thread may read concurrently. Tests implement it to inject disk faults.
  */
 public interface LogFile extends LogBytes, AutoCloseable {
 
     /**
-     * Writes all remaining bytes of {@code parts}, in order, from {@code position} on: one
-     * gathering write unless the operating system takes less. If it throws, any part of them may
-     * have been written.
+     * Writes all remaining bytes of {@code parts} at {@code position}, with one gathering write
+     * unless the operating system accepts only some. If it throws, any part may have been written.
      */
     void write(ByteBuffer[] parts, long position) throws IOException;
 
-    /** Makes the file's bytes and its size durable. After a failure nothing is known of them. */
+    /**
+     * Makes the file's contents and size durable. After a failure, their state on disk is unknown.
+     */
     void force() throws IOException;
 
-    /** Cuts the file to {@code sizeBytes}. */
     void truncate(long sizeBytes) throws IOException;
 
-    /** The file's size now. */
     long sizeBytes() throws IOException;
 
-    /** Some of its bytes for sendfile, valid while it is open; null if it is not a real file. */
+    /**
+     * Returns a range for sendfile, valid while the file is open, or null if it is not a real file.
+     */
     default @Nullable FileRange range(long position, int count) {
         return null;
     }

@@ -11,30 +11,33 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Every change of a file that a store makes: of the disk, or in tests of one that fails. Reading
- * goes beside it. Any thread.
+ * The file system operations through which a store changes its files, so that tests can inject
+ * faults. Some reads bypass it. Thread-safe.
  */
 public interface LogFiles {
 
-    /** Makes a new file for reading and writing; fails if it exists. */
+    /** Creates a file for reading and writing. Fails if it exists. */
     LogFile create(Path file) throws IOException;
 
-    /** Opens a file that exists, for reading and writing. */
+    /** Opens an existing file for reading and writing. */
     LogFile open(Path file) throws IOException;
 
-    /** Opens a file that exists, for reading only. */
+    /** Opens an existing file for reading only. */
     LogFile openReadOnly(Path file) throws IOException;
 
     /**
-     * Opens a file that exists, for reading whole blocks past the kernel's page cache.
+     * Opens an existing file for block-aligned reads that bypass the page cache.
      *
-     * @throws UnsupportedOperationException there is no such thing here
+     * @throws UnsupportedOperationException if direct I/O is not supported
      */
     default FileChannel openDirect(Path file) throws IOException {
         throw new UnsupportedOperationException("no direct reads of " + file);
     }
 
-    /** What gives files in {@code directory} their blocks early, where that pays. Blocking. */
+    /**
+     * Returns an allocator for {@code directory} if preallocation helps on its file system.
+     * Blocking.
+     */
     default Optional<BlockAllocator> blockAllocator(Path directory) {
         return Optional.empty();
     }
@@ -42,7 +45,7 @@ public interface LogFiles {
     /** Deletes a file if it exists. */
     void delete(Path file) throws IOException;
 
-    /** Gives a file another name in its file system, in place of what may have that name. */
+    /** Renames a file within its file system, replacing any file with the new name. */
     void rename(Path from, Path to) throws IOException;
 
     /**
@@ -54,15 +57,15 @@ public interface LogFiles {
         Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Makes a directory unless it is there; the one it lies in has to be. */
+    /** Creates a directory unless it exists. Its parent must exist. */
     void createDirectory(Path directory) throws IOException;
 
     /** Makes creations, renames and deletions in {@code directory} durable. */
     void syncDirectory(Path directory) throws IOException;
 
     /**
-     * Replaces a small file so that a crash leaves the old content or the new one: written beside,
-     * synced, renamed into place, the directory synced.
+     * Replaces a small file atomically and durably: writes a temporary file, syncs it, renames it,
+     * and syncs the directory.
      */
     default void replace(Path file, byte[] content) throws IOException {
         Path unfinished = file.resolveSibling(DurableFile.unfinished(nameOf(file)));
@@ -71,7 +74,7 @@ public interface LogFiles {
         syncDirectory(parentOf(file));
     }
 
-    /** The same with nothing synced: a crash may leave a file that is not whole, or none. */
+    /** As {@link #replace} without the syncs, so a crash may leave an incomplete file, or none. */
     default void replaceUnsynced(Path file, byte[] content) throws IOException {
         Path unfinished = file.resolveSibling(DurableFile.unfinished(nameOf(file)));
         writeNew(unfinished, content, false);
@@ -88,10 +91,10 @@ public interface LogFiles {
 
     private void writeNew(Path file, byte[] content, boolean synced) throws IOException {
         delete(file);
-        try (LogFile made = create(file)) {
-            made.write(new ByteBuffer[] {ByteBuffer.wrap(content)}, 0);
+        try (LogFile created = create(file)) {
+            created.write(new ByteBuffer[] {ByteBuffer.wrap(content)}, 0);
             if (synced) {
-                made.force();
+                created.force();
             }
         }
     }
@@ -104,7 +107,7 @@ public interface LogFiles {
         return Objects.requireNonNull(file.getParent(), "a file has a directory");
     }
 
-    /** The disks of this machine. */
+    /** Returns the implementation for the real file system. */
     static LogFiles onDisk() {
         return new DiskLogFiles();
     }

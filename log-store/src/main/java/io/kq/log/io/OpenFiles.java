@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the number of open segment files bounded, however many segments there are: beyond the bound
- * those that were not used lately are closed (second chance). Files in use do not count as idle, so
- * the bound can be passed by them. Any thread.
+ * Limits the number of open segment files. Above the limit it closes files that were not used
+ * recently, by the second-chance (clock) algorithm. Pinned files are never closed, so they can
+ * exceed the limit. Thread-safe.
  */
 public final class OpenFiles {
 
@@ -20,7 +20,7 @@ public final class OpenFiles {
     private final LogFiles files;
     private final int openMax;
 
-    /** Files that are open, in the order in which they are looked at. Guarded by this. */
+    /** The open files, in the order in which eviction visits them. Guarded by this. */
     private final ArrayDeque<SegmentFile> ring = new ArrayDeque<>();
 
     public OpenFiles(LogFiles files, int openMax) {
@@ -28,7 +28,7 @@ public final class OpenFiles {
         this.openMax = openMax;
     }
 
-    /** How many files of any kind this process may have open; a very large number if not known. */
+    /** The process's file descriptor limit, or a very large number if it is unknown. */
     public static long limitOfProcess() {
         return ManagementFactory.getOperatingSystemMXBean()
                         instanceof UnixOperatingSystemMXBean unix
@@ -36,12 +36,12 @@ public final class OpenFiles {
                 : Integer.MAX_VALUE;
     }
 
-    /** A file that exists, not opened yet. */
+    /** Returns a handle for an existing file, without opening it. */
     public SegmentFile existing(Path path) {
         return new SegmentFile(this, path);
     }
 
-    /** Makes a new, empty file and keeps it open for now. */
+    /** Creates an empty file and leaves it open. */
     public SegmentFile create(Path path) throws IOException {
         SegmentFile file = new SegmentFile(this, path);
         file.adopt(files.create(path));
@@ -49,16 +49,17 @@ public final class OpenFiles {
         return file;
     }
 
-    /** Where the files come from. */
     public LogFiles files() {
         return files;
     }
 
-    /** Takes note of a file that was opened; may close others. Called without any file's lock. */
+    /**
+     * Registers an opened file, and may close others. The caller must not hold any file's monitor.
+     */
     synchronized void opened(SegmentFile file) {
         ring.addLast(file);
-        int looks = ring.size() > openMax ? 2 * ring.size() : 0;
-        while (ring.size() > openMax && looks-- > 0) {
+        int visitsLeft = ring.size() > openMax ? 2 * ring.size() : 0;
+        while (ring.size() > openMax && visitsLeft-- > 0) {
             SegmentFile candidate = ring.removeFirst();
             if (candidate == file || !candidate.closeIfIdle()) {
                 ring.addLast(candidate);
@@ -66,7 +67,7 @@ public final class OpenFiles {
         }
     }
 
-    /** Takes note of a file that will not be opened again. */
+    /** Unregisters a file that will not be opened again. */
     synchronized void forget(SegmentFile file) {
         ring.remove(file);
     }

@@ -9,15 +9,15 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
-/** What the kernel has of a file in memory. Any thread. */
+/** Asks the kernel whether a range of a file is in the page cache. Thread-safe. */
 final class PageCache {
 
-    /** Without it a mapping would last until the garbage collector meets it. */
+    /** Without it, a mapping would last until it is garbage-collected. */
     private static final @Nullable Unmapper UNMAPPER = Unmapper.find();
 
     private PageCache() {}
 
-    /** Java's own way to end a mapping, which it offers by reflection only (jdk.unsupported). */
+    /** Calls {@code Unsafe.invokeCleaner} (jdk.unsupported) by reflection, to unmap a buffer. */
     private record Unmapper(Object unsafe, Method method) {
 
         static @Nullable Unmapper find() {
@@ -41,16 +41,18 @@ final class PageCache {
         }
     }
 
-    /** Whether that can be told here. On Windows the JDK reports no mapping as loaded. */
+    /**
+     * Whether the check works on this platform. On Windows the JDK reports no mapping as loaded.
+     */
     static boolean isKnown() {
         return UNMAPPER != null && !OperatingSystem.isWindows();
     }
 
     /**
-     * Whether it has all these bytes. The file is mapped for that (mincore(2)), and not read.
+     * Whether the whole range is cached. It maps the file for mincore(2), and does not read it.
      *
-     * @param file open for reading only: else Java would make a file longer that was cut meanwhile
-     * @throws IOException also if the file ends before
+     * @param file must be read-only, or mapping would extend a file that was truncated meanwhile
+     * @throws IOException also if the file ends before the range does
      */
     static boolean has(FileChannel file, long position, int sizeBytes) throws IOException {
         Unmapper unmapper = UNMAPPER;

@@ -5,23 +5,24 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Memory outside the heap for a piece of a file, so placed that a disk can write its blocks into
- * it. One owner.
+ * A direct buffer for one read from a segment, aligned for direct I/O. It has one owner at a time.
  */
 public final class PieceMemory {
 
-    /** What a reader is sent at a time. */
+    /** The size of the largest read, which is what a consumer is sent at a time. */
     public static final int BYTES_MAX = 1 << 20;
 
-    /** Disks with larger blocks are not written from by themselves. */
+    /** Direct I/O is not used on a file system with larger blocks. */
     static final int BLOCK_BYTES_MAX = 64 << 10;
 
-    /** A piece lies as far behind the beginning of a block as it does in its file. */
+    /**
+     * One extra block lets the data start at the same offset within a block as it does in the file.
+     */
     private static final int SIZE_BYTES = BYTES_MAX + BLOCK_BYTES_MAX;
 
     private static final int HUGE_PAGE_BYTES = 2 << 20;
 
-    /** So many fill four huge pages. */
+    /** This many buffers fill four huge pages. */
     public static final int TOGETHER_MAX = 4 * HUGE_PAGE_BYTES / SIZE_BYTES;
 
     private final ByteBuffer blocks;
@@ -31,12 +32,12 @@ public final class PieceMemory {
     }
 
     /**
-     * Makes some, side by side in memory that the kernel can give as huge pages. A disk is told of
-     * each stretch of physical memory by itself: a virtual one filled pages of 4 KiB at a third of
-     * the rate, and one piece alone is too small for any other.
+     * Allocates adjacent buffers in memory that the kernel can back with huge pages. A disk request
+     * lists each physically contiguous range separately, and a virtual disk filled 4 KiB pages at a
+     * third of the rate. One buffer alone is too small for a huge page.
      *
      * @param count 1 to {@link #TOGETHER_MAX}
-     * @throws OutOfMemoryError at the JVM's bound for memory outside the heap
+     * @throws OutOfMemoryError at the JVM's direct memory limit
      */
     public static List<PieceMemory> make(int count) {
         int pages = (count * SIZE_BYTES + HUGE_PAGE_BYTES - 1) / HUGE_PAGE_BYTES;
@@ -48,20 +49,20 @@ public final class PieceMemory {
                 .toList();
     }
 
-    /** Room for {@code sizeBytes} that lie at {@code position} in a file. */
+    /** Returns the part of the buffer for {@code sizeBytes} at {@code position} in a file. */
     public ByteBuffer room(long position, int sizeBytes) {
-        return blocks.slice(placeOf(position), sizeBytes);
+        return blocks.slice(offsetInBuffer(position), sizeBytes);
     }
 
-    /** Room for the whole blocks that have them. */
+    /** As {@link #room}, extended to block boundaries at both ends. */
     ByteBuffer blocksAround(long position, int sizeBytes, int blockBytes) {
-        int place = placeOf(position);
-        int start = place / blockBytes * blockBytes;
-        int end = (place + sizeBytes + blockBytes - 1) / blockBytes * blockBytes;
+        int dataStart = offsetInBuffer(position);
+        int start = dataStart / blockBytes * blockBytes;
+        int end = (dataStart + sizeBytes + blockBytes - 1) / blockBytes * blockBytes;
         return blocks.slice(start, end - start);
     }
 
-    private static int placeOf(long position) {
+    private static int offsetInBuffer(long position) {
         return (int) (position % BLOCK_BYTES_MAX);
     }
 }

@@ -8,51 +8,57 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One file that is opened when it is first needed and may be closed while nobody needs it. Who uses
- * it pins it, and unpins it after; a pinned file stays readable even if it is deleted meanwhile.
- * Any thread.
+ * A reference-counted handle of a segment's file. The file is opened on demand, and {@link
+ * OpenFiles} may close it while it is idle. A caller pins it for each use and unpins it afterwards.
+ * A pinned file stays open and readable even if it is deleted. Thread-safe.
  */
 public final class SegmentFile {
 
     private final OpenFiles pool;
 
-    /** Moved under this, so that whoever opens it finds it. */
+    /** Written under this, so that an open never races with a rename. */
     private volatile Path path;
 
     /** Null while closed. Guarded by this. */
     private @Nullable LogFile open;
 
-    /** How many use it now. Guarded by this. Invariant: {@code > 0} implies open, and stays so. */
+    /**
+     * The reference count. Guarded by this. Invariant: the file stays open while it is positive.
+     */
     private int pins;
 
-    /** Used since the pool last looked. Guarded by this. */
-    private boolean usedLately;
+    /**
+     * The second-chance bit: whether it was used since eviction last visited it. Guarded by this.
+     */
+    private boolean recentlyUsed;
 
-    /** No more pins are given; closed with the last one. Guarded by this. */
+    /** If set, new pins fail and the last unpin closes the file. Guarded by this. */
     private boolean discarded;
 
-    /** How far somebody has read past the page cache. A lost race costs one more such read. */
+    /** The highest position read with direct I/O. A lost update only costs one more direct read. */
     private volatile long directReadsEnd;
 
-    /** Where it is taken to be in the page cache. A wrong guess costs reading through it. */
-    private volatile Stretch cached = new Stretch(0, 0);
+    /**
+     * The range that is assumed to be in the page cache. A wrong guess only costs a buffered read.
+     */
+    private volatile ByteRange cached = new ByteRange(0, 0);
 
-    private record Stretch(long position, long endPosition) {}
+    private record ByteRange(long position, long endPosition) {}
 
     SegmentFile(OpenFiles pool, Path path) {
         this.pool = pool;
         this.path = path;
     }
 
-    /** Where it is, or was before it was deleted. */
+    /** The file's path, or its last path if it was deleted. */
     public Path path() {
         return path;
     }
 
     /**
-     * The open file, until {@link #unpin} is called as often as this was.
+     * Pins the file, opening it if necessary. Each call needs one {@link #unpin}.
      *
-     * @throws NoSuchFileException if it was discarded or is not there
+     * @throws NoSuchFileException if it was discarded or does not exist
      */
     public LogFile pin() throws IOException {
         boolean opened = false;
@@ -68,7 +74,7 @@ public final class SegmentFile {
                 open = file;
             }
             pins++;
-            usedLately = true;
+            recentlyUsed = true;
         }
         if (opened) {
             pool.opened(this);
@@ -77,19 +83,21 @@ public final class SegmentFile {
     }
 
     /**
-     * The same file for reading past the page cache. The caller closes it.
+     * Opens a separate channel for direct I/O, which the caller closes.
      *
-     * @throws NoSuchFileException if it was discarded
-     * @throws UnsupportedOperationException its file system has no such thing
+     * @throws NoSuchFileException if the file was discarded
+     * @throws UnsupportedOperationException if its file system has no direct I/O
      */
     synchronized FileChannel openDirect() throws IOException {
         if (discarded) {
-            throw new NoSuchFileException(path.toString()); // another one may have its name
+            throw new NoSuchFileException(path.toString()); // Another file may have its name.
         }
         return pool.files().openDirect(path);
     }
 
-    /** An open file stays readable after somebody has deleted it, so reading does not show that. */
+    /**
+     * Checks that the file still exists. Reads cannot tell, because an open file survives deletion.
+     */
     synchronized void requireExists() throws NoSuchFileException {
         if (Files.notExists(path)) {
             throw new NoSuchFileException(path.toString());
@@ -100,7 +108,7 @@ public final class SegmentFile {
         directReadsEnd = Math.max(directReadsEnd, endPosition);
     }
 
-    /** Whether somebody has read there already, and left nothing in memory. */
+    /** Whether direct reads, which cache nothing, have already passed this position. */
     boolean isReadAgain(long position) {
         return position < directReadsEnd;
     }
@@ -111,16 +119,16 @@ public final class SegmentFile {
     }
 
     void wasCached(long position, long endPosition) {
-        cached = new Stretch(position, endPosition);
+        cached = new ByteRange(position, endPosition);
     }
 
-    /** Whether a look at the page cache a short while before says enough. */
+    /** Whether a recent probe suggests that this position is in the page cache. */
     public boolean isCached(long position) {
-        Stretch known = cached;
+        ByteRange known = cached;
         return position >= known.position() && position < known.endPosition();
     }
 
-    /** Asks the kernel about all these bytes. False if it cannot tell. */
+    /** Asks the kernel whether the whole range is cached. False if it cannot tell. */
     public boolean isInPageCache(long position, int sizeBytes) {
         try (FileChannel readOnly = FileChannel.open(path)) {
             return PageCache.isKnown() && PageCache.has(readOnly, position, sizeBytes);
@@ -129,13 +137,13 @@ public final class SegmentFile {
         }
     }
 
-    /** Gives it another name; those who have it pinned do not notice. */
+    /** Renames the file. Pinned handles stay valid. */
     public synchronized void rename(Path renamed) throws IOException {
         pool.files().rename(path, renamed);
         path = renamed;
     }
 
-    /** Gives back one pin. */
+    /** Releases one pin. */
     public synchronized void unpin() {
         pins--;
         if (pins == 0 && discarded) {
@@ -143,13 +151,13 @@ public final class SegmentFile {
         }
     }
 
-    /** Takes a file just made as the open one. */
-    synchronized void adopt(LogFile made) {
-        open = made;
-        usedLately = true;
+    /** Takes ownership of the handle of a newly created file. */
+    synchronized void adopt(LogFile created) {
+        open = created;
+        recentlyUsed = true;
     }
 
-    /** Gives no more pins and closes the file with the last one, at once if there is none. */
+    /** Rejects new pins, and closes the file as soon as it is not pinned. */
     public void discard() {
         synchronized (this) {
             discarded = true;
@@ -161,7 +169,7 @@ public final class SegmentFile {
     }
 
     /**
-     * Closes it unless it is pinned or was used since the last look.
+     * Closes the file unless it is pinned or was used since the last call.
      *
      * @return whether it is closed now
      */
@@ -169,8 +177,8 @@ public final class SegmentFile {
         if (open == null) {
             return true;
         }
-        if (pins > 0 || usedLately) {
-            usedLately = false;
+        if (pins > 0 || recentlyUsed) {
+            recentlyUsed = false;
             return false;
         }
         closeNow();
@@ -184,7 +192,7 @@ public final class SegmentFile {
             try {
                 file.close();
             } catch (IOException e) {
-                // Closing reports nothing that fsync did not; the bytes are the kernel's already.
+                // The kernel already has the bytes, and fsync reports any error that close could.
                 pool.closeFailed(path, e);
             }
         }

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk did not do what it was asked to: the directory it happened in takes no more writes.
- * Distinct from a refusal, which is the asker's affair.
+ * A disk operation failed. After a failed write, the data directory accepts no more writes. Unlike
+ * a rejected request, this is not the client's fault.
  */
 public final class StorageFaultException extends RuntimeException {
 
@@ -22,9 +22,9 @@ public final class StorageFaultException extends RuntimeException {
     }
 
     /**
-     * The fault behind a failed operation.
+     * Wraps the exception of a failed operation.
      *
-     * @param action what was tried, for example {@code "append to"}
+     * @param action the operation, for example {@code "append to"}
      */
     public static StorageFaultException of(String action, Path file, IOException cause) {
         return new StorageFaultException(
@@ -33,7 +33,7 @@ public final class StorageFaultException extends RuntimeException {
                 cause);
     }
 
-    /** No write failed yet: what is left of the disk is kept for other things than records. */
+    /** Reports a full disk before any write has failed, because only the reserved space is left. */
     public static StorageFaultException reserveReached(long freeBytes, long reserveBytes) {
         return new StorageFaultException(
                 "it has "
@@ -44,7 +44,7 @@ public final class StorageFaultException extends RuntimeException {
                 null);
     }
 
-    /** Whether there was no space left: the only fault that goes away by itself. */
+    /** Whether the disk is full, which is the only fault that clears without a restart. */
     public boolean diskFull() {
         return diskFull;
     }

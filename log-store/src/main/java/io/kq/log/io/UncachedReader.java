@@ -6,8 +6,9 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 
 /**
- * Reads what the disk has, even of a file that is in the page cache, and leaves that cache as it
- * is. Without direct I/O it reads through the cache. It keeps no file open. One owner; blocking.
+ * Reads files for the scrubber with direct I/O, so that it sees the bytes on disk even if they are
+ * cached, and does not disturb the page cache. Without direct I/O it reads through the cache. It
+ * keeps no file open. Not thread-safe; reads block.
  */
 public final class UncachedReader {
 
@@ -27,7 +28,7 @@ public final class UncachedReader {
         this.direct = direct;
     }
 
-    /** The total so far. */
+    /** The total bytes read so far. */
     public long bytesRead() {
         return bytesRead;
     }

@@ -1,8 +1,8 @@
 /**
- * Segment files as bytes: channels, gathering writes, fsync, and a bound on how many are open.
- * Entry types: {@link io.kq.log.io.OpenFiles}, {@link io.kq.log.io.SegmentFile}; seam for tests:
- * {@link io.kq.log.io.LogFiles}. Any thread. One of the two rooms that may use file channels. May
- * call runtime.
+ * File I/O for segments: channels, gathering writes, fsync, and a limit on open files. The entry
+ * points are {@link io.kq.log.io.OpenFiles} and {@link io.kq.log.io.SegmentFile}, and tests inject
+ * faults through {@link io.kq.log.io.LogFiles}. Any thread. Only this package and runtime.io may
+ * use file channels. May import runtime.
  */
 @NullMarked
 package io.kq.log.io;

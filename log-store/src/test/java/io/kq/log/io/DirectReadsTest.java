@@ -115,7 +115,7 @@ class DirectReadsTest {
     }
 
     @Test
-    void bytesAreTheSameWhereverTheyBeginAndEnd() throws IOException {
+    void readsTheSameBytesAtAnyAlignment() throws IOException {
         RandomSource random = RandomSource.seeded(4);
         for (int i = 0; i < 100; i++) {
             int size = MIB / 8 + random.nextInt(7 * MIB / 8 + 1);
@@ -137,13 +137,13 @@ class DirectReadsTest {
     }
 
     @Test
-    void smallPiecesComeThroughTheCache() throws IOException {
+    void smallReadsUseThePageCache() throws IOException {
         assertThat(directReadsOf(0, 1000)).isZero();
     }
 
     /** The disk is read for the first and the second reader, and not for a third. */
     @Test
-    void whatIsReadAgainComesThroughTheCache() throws IOException {
+    void repeatedReadsUseThePageCache() throws IOException {
         assertThat(directReadsOf(0, MIB)).isEqualTo(1);
         assertThat(directReadsOf(MIB, MIB)).as("the same goes on").isEqualTo(1);
         assertThat(directReadsOf(0, MIB)).isZero();
@@ -152,7 +152,7 @@ class DirectReadsTest {
 
     /** Whoever goes on from what was in the cache asks the kernel once for several pieces. */
     @Test
-    void whatLiesBetweenCachedBytesIsTakenToBeCachedToo() throws IOException {
+    void rangeBetweenCachedProbesIsAssumedCached() throws IOException {
         open.write(new ByteBuffer[] {ByteBuffer.allocate(1)}, 10 * MIB);
         DirectReads asking = new DirectReads((direct, position, size) -> true);
         int before = disk.directReads;
@@ -165,7 +165,7 @@ class DirectReadsTest {
 
     /** The kernel had read it ahead of somebody who wanted a few bytes. */
     @Test
-    void onePieceInTheCacheSaysNothingOfTheNext() throws IOException {
+    void oneCachedRangeImpliesNothingAboutTheNext() throws IOException {
         DirectReads first = new DirectReads((direct, position, size) -> position == 0);
         int before = disk.directReads;
         for (int position = 0; position < 3 * MIB; position += MIB) {
@@ -177,7 +177,7 @@ class DirectReadsTest {
     }
 
     @Test
-    void fileThatWasDeletedIsReadThroughWhatIsOpen() throws IOException {
+    void deletedFileIsReadThroughItsOpenHandle() throws IOException {
         file.discard();
         Files.delete(directory.resolve("segment"));
         Files.write(directory.resolve("segment"), new byte[content.length]);
@@ -187,7 +187,7 @@ class DirectReadsTest {
 
     /** Nothing is wrong with the disk then: the next read is direct again, also after a first. */
     @Test
-    void raceThatIsLostDoesNotEndDirectReads() throws IOException {
+    void concurrentTruncationDoesNotDisableDirectReads() throws IOException {
         DirectReads racing =
                 new DirectReads(
                         (direct, position, size) -> {
@@ -207,7 +207,7 @@ class DirectReadsTest {
 
     /** A follower cuts its log while somebody reads from it: nobody may make the file longer. */
     @Test
-    void fileThatIsCutMeanwhileStaysCut() throws IOException {
+    void readDoesNotExtendATruncatedFile() throws IOException {
         open.truncate(MIB);
         for (DirectReads each : new DirectReads[] {reads, new DirectReads()}) {
             assertThat(each.read(file, open, memory, MIB / 2, MIB).remaining()).isEqualTo(MIB / 2);
