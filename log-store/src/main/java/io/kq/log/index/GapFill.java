@@ -6,7 +6,10 @@ import io.kq.protocol.record.RecordBatchHeader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes rows of batches that are read from the segments. Under the index's write lock. */
+/**
+ * Builds missing index rows from a scan of the segments, and writes them in batches. Runs under the
+ * write lock of its {@link PartitionIndex}.
+ */
 final class GapFill implements BatchSink {
 
     private static final int ROWS_PER_WRITE = 512;
@@ -51,7 +54,7 @@ final class GapFill implements BatchSink {
         }
     }
 
-    /** Writes what is left; answers how far the rows reach. */
+    /** Writes the buffered rows, and returns how far the log is indexed. */
     IndexedUpTo finish() {
         store.write(id, upTo, entries, epochs);
         entries.clear();

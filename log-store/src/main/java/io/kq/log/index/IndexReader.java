@@ -9,8 +9,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * The index of a data directory for those who only look: writes nothing, and works beside its owner
- * too, as of the owner's last flush. One thread.
+ * Read-only access to a data directory's index. It also works while a broker has the index open,
+ * and then sees the rows as of the broker's last flush. Not thread-safe.
  */
 public final class IndexReader implements AutoCloseable {
 
@@ -21,9 +21,10 @@ public final class IndexReader implements AutoCloseable {
     }
 
     /**
-     * Opens what is there.
+     * Opens an existing index.
      *
-     * @throws IOException it does not open, or not beside its owner just now
+     * @throws IOException if it cannot be opened, which can be transient while a broker writes to
+     *     it
      */
     public static IndexReader open(Path directory) throws IOException {
         try {
@@ -34,10 +35,10 @@ public final class IndexReader implements AutoCloseable {
     }
 
     /**
-     * All entries of a partition, by offset.
+     * Returns all entries of a partition, in offset order.
      *
-     * @param id the partition's in this index
-     * @throws IOException they cannot be read, or are no entries
+     * @param id the partition's index id
+     * @throws IOException if the rows are unreadable or malformed
      */
     public List<SparseEntry> entries(int id) throws IOException {
         try (RocksIterator rows = index.iterator()) {
@@ -54,10 +55,10 @@ public final class IndexReader implements AutoCloseable {
         }
     }
 
-    /** RocksDB's words, of which the first line is for people. */
+    /** Keeps the first line of RocksDB's message, which is the human-readable part. */
     private static IOException unreadable(Exception e) {
-        String words = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-        return new IOException(words, e);
+        String firstLine = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        return new IOException(firstLine, e);
     }
 
     @Override

@@ -5,19 +5,20 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * The rows of the index. Key: partition's index id (4 bytes), kind (1), offset (8) or leader epoch
- * (4), all big-endian, so that a partition's rows lie together and in order. One column family: its
- * flush is atomic by nature, and a partition is dropped by one range.
+ * Encodes the index's RocksDB rows. A key has the partition's index id (4 bytes), the row type (1),
+ * and for two of the types an offset (8) or a leader epoch (4). All are big-endian, so a
+ * partition's rows are adjacent and sorted. There is one column family, so a flush is atomic, and
+ * one range deletion drops a partition.
  */
 final class IndexRows {
 
-    /** How much is indexed: one row per partition. */
+    /** The row type for how far the log is indexed. Each partition has one. */
     private static final byte UP_TO = 0;
 
-    /** A batch's place, by base offset. */
+    /** The row type for a batch's position, keyed by base offset. */
     private static final byte ENTRY = 1;
 
-    /** A leader epoch's start, by epoch. */
+    /** The row type for a leader epoch's start offset, keyed by epoch. */
     private static final byte EPOCH = 2;
 
     private static final int ID_BYTES = 4;
@@ -75,7 +76,7 @@ final class IndexRows {
                 .array();
     }
 
-    /** Throws an unchecked exception if the row has another shape. */
+    /** Decodes an entry. Throws an unchecked exception if the row is too short. */
     static SparseEntry entry(byte[] key, byte[] value) {
         ByteBuffer in = ByteBuffer.wrap(value);
         return new SparseEntry(

@@ -16,10 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index of all partitions of a data directory, in one RocksDB without write-ahead log: a killed
- * process loses the rows since the last flush, and they are made again from the segments. Never
- * fails its callers: an index that cannot be opened is begun anew, and one that breaks while it is
- * open finds nothing until {@link #renewIfBroken}. Any thread, blocking.
+ * Stores the indexes of all partitions of a data directory in one RocksDB. It has no write-ahead
+ * log: a crash loses the rows since the last flush, and they are rebuilt from the segments.
+ *
+ * <p>A RocksDB error never reaches the caller. A database that cannot be opened is recreated, and
+ * after an error in an open one, lookups find nothing until {@link #renewIfBroken}. Thread-safe;
+ * methods block.
  */
 public final class IndexStore implements AutoCloseable {
 
@@ -28,13 +30,15 @@ public final class IndexStore implements AutoCloseable {
     private final Path directory;
     private final long memoryBytes;
 
-    /** Held for reading by every use of the database, for writing while it is exchanged. */
-    private final ReentrantReadWriteLock exchange = new ReentrantReadWriteLock();
+    /** Read-locked for each use of the database, and write-locked to close or replace it. */
+    private final ReentrantReadWriteLock lifecycleLock = new ReentrantReadWriteLock();
 
-    /** Null: broken or closed. Written and used under {@link #exchange}. */
+    /**
+     * Null if the database has failed or is closed. Written and used under {@link #lifecycleLock}.
+     */
     private volatile @Nullable RocksIndex rocks;
 
-    /** Grows whenever the database was begun anew, so that partitions notice. */
+    /** Incremented each time the database is reopened, so that partitions rebuild their rows. */
     private final AtomicInteger generation = new AtomicInteger();
 
     private volatile boolean closed;
@@ -44,7 +48,10 @@ public final class IndexStore implements AutoCloseable {
         this.memoryBytes = memoryBytes;
     }
 
-    /** Takes a third of a second; begun early it is done when the first index is opened. */
+    /**
+     * Preloads RocksDB's native library, which takes a third of a second, to speed up the first
+     * open.
+     */
     public static void loadLibrary() {
         try {
             NativeLibrary.load();
@@ -53,18 +60,18 @@ public final class IndexStore implements AutoCloseable {
         }
     }
 
-    /** Opens the index in {@code directory}, or begins it anew if what is there is unusable. */
+    /** Opens the index in {@code directory}, or recreates it if it is unusable. */
     public static IndexStore open(Path directory, long memoryBytes) {
         IndexStore store = new IndexStore(directory, memoryBytes);
-        store.rocks = store.openOrRenew();
+        store.rocks = store.openOrRecreate();
         return store;
     }
 
-    private @Nullable RocksIndex openOrRenew() {
+    private @Nullable RocksIndex openOrRecreate() {
         try {
             NativeLibrary.load();
         } catch (IOException e) {
-            // That is not the index's fault: what is there stays.
+            // The index is not at fault, so its files are kept.
             LOG.error("Index cannot be opened, reads will scan directory={}", directory, e);
             return null;
         }
@@ -82,24 +89,23 @@ public final class IndexStore implements AutoCloseable {
         }
     }
 
-    /** Grows whenever the index was begun anew. */
     int generation() {
         return generation.get();
     }
 
-    /** Begins the index anew if it broke. Background thread. */
+    /** Reopens or recreates the database if it has failed. Runs on the background thread. */
     public void renewIfBroken() {
         if (closed || isUsable()) {
             return;
         }
-        exchange.writeLock().lock();
+        lifecycleLock.writeLock().lock();
         try {
             if (!closed && rocks == null) {
-                rocks = openOrRenew();
+                rocks = openOrRecreate();
                 generation.incrementAndGet();
             }
         } finally {
-            exchange.writeLock().unlock();
+            lifecycleLock.writeLock().unlock();
         }
     }
 
@@ -108,13 +114,13 @@ public final class IndexStore implements AutoCloseable {
         return rocks != null;
     }
 
-    /** Whether rows can be written and found at the moment. */
+    /** Whether the database is open. Unlike {@link #isOpen}, it waits for a reopening to finish. */
     boolean isUsable() {
-        exchange.readLock().lock();
+        lifecycleLock.readLock().lock();
         try {
             return rocks != null;
         } finally {
-            exchange.readLock().unlock();
+            lifecycleLock.readLock().unlock();
         }
     }
 
@@ -150,7 +156,7 @@ public final class IndexStore implements AutoCloseable {
     }
 
     /**
-     * Entries from the one at {@code fromOffset} or after it, up to the first that is not wanted.
+     * Returns the entries from {@code fromOffset} on, for as long as they satisfy {@code wanted}.
      */
     List<SparseEntry> entriesFrom(int id, long fromOffset, Predicate<SparseEntry> wanted) {
         return use(
@@ -173,7 +179,7 @@ public final class IndexStore implements AutoCloseable {
                 });
     }
 
-    /** Starts of leader epochs, oldest first. */
+    /** Returns the start of each leader epoch, oldest first. */
     List<LeaderEpochStart> epochs(int id) {
         return use(
                 List.of(),
@@ -191,7 +197,7 @@ public final class IndexStore implements AutoCloseable {
                 });
     }
 
-    /** Adds rows and says how far they reach, in one batch. */
+    /** Adds rows and updates the indexed offset in one atomic batch. Returns false on failure. */
     boolean write(
             int id, IndexedUpTo upTo, List<SparseEntry> entries, List<LeaderEpochStart> epochs) {
         return use(
@@ -216,11 +222,12 @@ public final class IndexStore implements AutoCloseable {
     }
 
     /**
-     * Removes the entries from {@code endOffset} on and the epochs from {@code firstGone} on.
+     * Removes the entries from {@code endOffset} on, and the epochs from {@code firstRemovedEpoch}
+     * on.
      *
-     * @param firstGone smallest epoch that does not start before {@code endOffset}
+     * @param firstRemovedEpoch the smallest epoch that does not start before {@code endOffset}
      */
-    boolean cut(int id, long endOffset, int firstGone, IndexedUpTo upTo) {
+    boolean cut(int id, long endOffset, int firstRemovedEpoch, IndexedUpTo upTo) {
         return use(
                 false,
                 index -> {
@@ -232,7 +239,7 @@ public final class IndexStore implements AutoCloseable {
                                         IndexRows.epochKey(id, 0));
                                 index.removeRange(
                                         batch,
-                                        IndexRows.epochKey(id, firstGone),
+                                        IndexRows.epochKey(id, firstRemovedEpoch),
                                         IndexRows.firstKey(id + 1));
                                 batch.put(IndexRows.upToKey(id), IndexRows.value(upTo));
                             });
@@ -241,8 +248,8 @@ public final class IndexStore implements AutoCloseable {
     }
 
     /**
-     * Removes the entries before {@code startOffset} and the epochs before {@code firstKept}, by
-     * range. A crash may bring them back: nobody asks for them then.
+     * Removes the entries before {@code startOffset} and the epochs before {@code firstKept}. A
+     * crash may restore them, which is harmless because they are below the log start.
      */
     boolean forgetBelow(int id, long startOffset, int firstKept) {
         return use(
@@ -263,7 +270,7 @@ public final class IndexStore implements AutoCloseable {
                 });
     }
 
-    /** Puts {@code entries} in place of those from {@code fromOffset} to {@code toOffset}. */
+    /** Replaces the entries in {@code [fromOffset, toOffset)} by {@code entries}. */
     boolean replace(int id, long fromOffset, long toOffset, List<SparseEntry> entries) {
         return use(
                 false,
@@ -299,7 +306,7 @@ public final class IndexStore implements AutoCloseable {
                 });
     }
 
-    /** Largest id that has rows, -1 if there is none: new partitions get larger ones. */
+    /** Returns the largest id that has rows, or -1. New partitions get larger ids. */
     public int largestId() {
         return use(
                 -1,
@@ -311,7 +318,7 @@ public final class IndexStore implements AutoCloseable {
                 });
     }
 
-    /** Makes the rows written so far survive the process. */
+    /** Flushes the memtable, so that the rows written so far survive a crash. */
     public void flush() {
         use(
                 false,
@@ -323,7 +330,7 @@ public final class IndexStore implements AutoCloseable {
 
     @Override
     public void close() {
-        exchange.writeLock().lock();
+        lifecycleLock.writeLock().lock();
         try {
             closed = true;
             if (rocks != null) {
@@ -331,44 +338,47 @@ public final class IndexStore implements AutoCloseable {
                 rocks = null;
             }
         } finally {
-            exchange.writeLock().unlock();
+            lifecycleLock.writeLock().unlock();
         }
     }
 
     @FunctionalInterface
-    private interface Use<T> {
+    private interface Operation<T> {
         T of(RocksIndex index) throws RocksDBException;
     }
 
-    /** What {@code use} finds, or {@code nothing} if the index is broken or breaks by it. */
-    private <T> T use(T nothing, Use<T> use) {
+    /**
+     * Runs an operation on the database. Returns {@code fallback} if the database is unavailable or
+     * the operation fails, which also closes it.
+     */
+    private <T> T use(T fallback, Operation<T> use) {
         RocksIndex used = null;
-        exchange.readLock().lock();
+        lifecycleLock.readLock().lock();
         try {
             used = rocks;
             if (used == null) {
-                return nothing;
+                return fallback;
             }
             return use.of(used);
         } catch (RocksDBException | IllegalArgumentException | BufferUnderflowException e) {
             LOG.warn(
                     "Index failed, reads will scan until it is rebuilt directory={}", directory, e);
         } finally {
-            exchange.readLock().unlock();
+            lifecycleLock.readLock().unlock();
         }
-        breakOff(used);
-        return nothing;
+        closeBroken(used);
+        return fallback;
     }
 
-    private void breakOff(@Nullable RocksIndex broken) {
-        exchange.writeLock().lock();
+    private void closeBroken(@Nullable RocksIndex broken) {
+        lifecycleLock.writeLock().lock();
         try {
             if (broken != null && rocks == broken) {
                 broken.close();
                 rocks = null;
             }
         } finally {
-            exchange.writeLock().unlock();
+            lifecycleLock.writeLock().unlock();
         }
     }
 }

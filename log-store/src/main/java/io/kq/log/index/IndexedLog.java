@@ -6,19 +6,24 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an index may ask of the log that it indexes. Any thread, blocking. */
+/**
+ * The view of a log that its {@link PartitionIndex} uses to validate and rebuild entries. Any
+ * thread; methods block.
+ */
 public interface IndexedLog {
 
-    /** Whether the batch that the entry names is where it says. */
+    /** Whether the log has the entry's batch at the entry's position. */
     boolean holds(SparseEntry entry);
 
     /**
-     * The segment that compaction put in place of the file that the entry speaks of; empty if that
-     * file was not replaced.
+     * Returns the range of the compacted segment that has replaced the entry's file, or empty if
+     * that file was not replaced.
      */
     Optional<ReplacedRange> replacementOf(SparseEntry entry);
 
-    /** Its rows were thrown away: {@link PartitionIndex#drain} makes them anew. Does not block. */
+    /**
+     * Schedules a {@link PartitionIndex#drain} to rebuild discarded or stale rows. Does not block.
+     */
     void indexWasLost();
 
     /** Base offset of the oldest segment. */
@@ -28,10 +33,9 @@ public interface IndexedLog {
     LogTail tail();
 
     /**
-     * Shows the batches from the one that starts at {@code fromOffset} up to the one that ends at
-     * {@code toOffset}.
+     * Passes the batches in {@code [fromOffset, toOffset)} to the sink. Both are batch boundaries.
      *
-     * @param hint a place at or before the first one, to begin looking from; null: anywhere
+     * @param hint an entry at or before the first batch, or null to scan from its segment's start
      */
     void forEachBatch(@Nullable SparseEntry hint, long fromOffset, long toOffset, BatchSink sink)
             throws IOException;

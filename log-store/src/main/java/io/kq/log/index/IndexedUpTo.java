@@ -3,14 +3,14 @@ package io.kq.log.index;
 import io.kq.protocol.TopicIdPartition;
 
 /**
- * How much of a partition's log has its rows in the index. Written in one batch with the rows it
- * speaks of.
+ * How far a partition's log is indexed in RocksDB. It is written atomically with the rows that it
+ * covers.
  *
- * @param partition whose rows they are: ids are given anew after a directory lost partitions
- * @param offset exclusive; the start of a batch
- * @param lastLeaderEpoch of the batch before it, -1 if there is none
- * @param maxTimestampMillis no record before it has a larger timestamp; -1 if there is none
- * @param lastEntryOffset base offset of the last entry before it, -1 if there is none
+ * @param partition the owner of the rows; ids can be reused after a directory has lost partitions
+ * @param offset the exclusive end of the indexed range, at a batch boundary
+ * @param lastLeaderEpoch the epoch of the batch before it, or -1 if there is none
+ * @param maxTimestampMillis an upper bound on the timestamps before it, or -1 if there are none
+ * @param lastEntryOffset the base offset of the last entry before it, or -1 if there is none
  */
 record IndexedUpTo(
         TopicIdPartition partition,

@@ -15,14 +15,13 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * RocksDB's machine code, which comes inside its jar and can only be loaded from a file. Left to
- * itself RocksDB deletes that file when the process ends in good order: a node that is killed now
- * and then would fill the directory for temporary files, 17 MB at a time. Here the file has no name
- * any more once it is loaded.
+ * Loads RocksDB's native library, which has to be extracted from its jar into a file. RocksDB's own
+ * loader deletes that file only at a clean exit, so each kill of a node would leave 17 MB in the
+ * temporary directory. This class unlinks the file as soon as it is loaded.
  */
 final class NativeLibrary {
 
-    /** Where RocksDB is told to put it by whoever runs the process. */
+    /** If the operator sets this variable, RocksDB's own loader extracts the library there. */
     private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
 
     private static final String DIRECTORY_PREFIX = "kq-rocksdb";
@@ -30,15 +29,15 @@ final class NativeLibrary {
     /** A younger copy may belong to a process that is about to load it. */
     private static final Duration STALE_AFTER = Duration.ofMinutes(10);
 
-    /** A process loads a library once: what it has loaded is the process's, not an object's. */
+    /** Static, because a native library is loaded once per process. */
     private static final AtomicBoolean LOADED = new AtomicBoolean();
 
     private NativeLibrary() {}
 
     /**
-     * Loads it, unless that was done before. Any thread.
+     * Loads the library unless it is already loaded. Any thread.
      *
-     * @throws IOException there is no room for it, or no file may be run from there
+     * @throws IOException if there is no space to extract it, or its file system forbids execution
      */
     static synchronized void load() throws IOException {
         if (LOADED.get()) {
@@ -59,7 +58,7 @@ final class NativeLibrary {
 
     private static void load(InputStream library) throws IOException {
         Path directory = Files.createTempDirectory(NativeDirectory.choose(), DIRECTORY_PREFIX);
-        // RocksDB looks for it by another name than it has in the jar.
+        // RocksDB loads it by a name that differs from the one in the jar.
         Path file = directory.resolve(Environment.getJniLibraryFileName("rocksdbjni"));
         try {
             Files.copy(library, file);
@@ -70,8 +69,8 @@ final class NativeLibrary {
     }
 
     /**
-     * Windows does not delete a library that is loaded, not even at exit. There each process
-     * deletes the copies of those that have ended.
+     * Deletes the extracted library. Windows cannot delete a loaded library, even at exit, so there
+     * each process deletes the copies of processes that have exited.
      */
     static void deleteWhenPossible(Path directory, Path file) {
         try {
@@ -100,7 +99,7 @@ final class NativeLibrary {
                 Files.delete(copy);
             }
         } catch (IOException stillLoaded) {
-            // Its process runs.
+            // The process that loaded it is still running.
         }
     }
 }

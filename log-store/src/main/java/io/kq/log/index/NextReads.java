@@ -4,29 +4,29 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the readers of a log will go on: the batches behind those that they were given last. Saves
- * whoever reads a log from its beginning a search for each piece. May be old, as any index: what it
- * says must be held against the batch. Any thread.
+ * Caches the position at which each sequential reader of a log will continue, which saves an index
+ * lookup per fetch. An entry can be stale, so the caller must validate it against the batch.
+ * Thread-safe.
  */
 public final class NextReads {
 
-    /** More readers at a time than this push each other out, and search as without it. */
-    private static final int PLACES = 16;
+    /** With more concurrent readers, they evict each other's entries and fall back to the index. */
+    private static final int SLOTS = 16;
 
-    private final AtomicReferenceArray<@Nullable SparseEntry> places =
-            new AtomicReferenceArray<>(PLACES);
+    private final AtomicReferenceArray<@Nullable SparseEntry> slots =
+            new AtomicReferenceArray<>(SLOTS);
 
     public void put(SparseEntry next) {
-        places.set(place(next.baseOffset()), next);
+        slots.set(slotOf(next.baseOffset()), next);
     }
 
-    /** The batch that begins at {@code offset}; null: search for it. */
+    /** Returns the cached entry of the batch that starts at {@code offset}, or null. */
     public @Nullable SparseEntry at(long offset) {
-        SparseEntry next = places.get(place(offset));
+        SparseEntry next = slots.get(slotOf(offset));
         return next != null && next.baseOffset() == offset ? next : null;
     }
 
-    private static int place(long offset) {
-        return Math.floorMod(Long.hashCode(offset * 0x9E3779B97F4A7C15L), PLACES);
+    private static int slotOf(long offset) {
+        return Math.floorMod(Long.hashCode(offset * 0x9E3779B97F4A7C15L), SLOTS);
     }
 }

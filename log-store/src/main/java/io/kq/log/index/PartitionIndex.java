@@ -15,11 +15,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The index of one partition: an entry for every 64 KiB of batches and for the first batch of each
- * segment. The appender adds to the tail in memory; {@link #drain} moves that to RocksDB in the
- * background, first reading from the segments whatever RocksDB lacks. A row from RocksDB is
- * believed only if the batch it names is found where it says; else all rows are thrown away and
- * made anew.
+ * The sparse offset and time index of one partition, and its leader epoch cache. It has an entry
+ * for the first batch of each segment and for about every 64 KiB after that.
+ *
+ * <p>The appender adds entries to a {@link TailIndex} in memory. On the background thread, {@link
+ * #drain} writes them to RocksDB, after it has rebuilt any missing rows from the segments. Lookups
+ * run on any thread.
+ *
+ * <p>A row from RocksDB is trusted only if the log has its batch at its position. Otherwise all the
+ * partition's rows are discarded and rebuilt, or only one segment's if compaction explains the
+ * mismatch.
  */
 public final class PartitionIndex {
 
@@ -32,34 +37,38 @@ public final class PartitionIndex {
     private final TailIndex tail;
     private final Sampler sampler = new Sampler();
 
-    /** Epochs that began and are not in RocksDB yet. Guarded by itself. */
+    /** Leader epochs that are not in RocksDB yet. Guarded by itself. */
     private final List<LeaderEpochStart> newEpochs = new ArrayList<>();
 
-    /** Epoch of the last batch shown by the appender, -1 before the first. */
+    /** The epoch of the last appended batch, or -1 before the first and after a truncation. */
     private int appendedEpoch = -1;
 
     /**
-     * Held while rows are written or judged. May be taken under the log's lock, never around it.
+     * Held while rows are written or validated. It may be taken under the append lock, but not the
+     * other way round.
      */
-    private final ReentrantLock writing = new ReentrantLock();
-
-    /** How far RocksDB's rows reach; null until they were judged. Guarded by {@link #writing}. */
-    private @Nullable IndexedUpTo upTo;
-
-    /** Rows below it have to be read from the segments. Guarded by {@link #writing}. */
-    private long rebuildTo;
-
-    /** Segments that compaction wrote, and whose rows speak of files before it. */
-    private final Set<ReplacedRange> outdated = ConcurrentHashMap.newKeySet();
-
-    /** Generation of the store in which the rows were judged, -1 before that. */
-    private volatile int judgedGeneration = -1;
+    private final ReentrantLock writeLock = new ReentrantLock();
 
     /**
-     * Begins with an empty tail.
+     * How far RocksDB's rows reach, or null until they are validated. Guarded by {@link
+     * #writeLock}.
+     */
+    private @Nullable IndexedUpTo upTo;
+
+    /** Rows below this offset must be rebuilt from the segments. Guarded by {@link #writeLock}. */
+    private long rebuildTo;
+
+    /** Compacted segments whose rows still refer to the files that they replaced. */
+    private final Set<ReplacedRange> outdated = ConcurrentHashMap.newKeySet();
+
+    /** The store's generation when the rows were validated, or -1 before that. */
+    private volatile int validatedGeneration = -1;
+
+    /**
+     * Creates an index with no entries in memory.
      *
-     * @param id under which the rows stand
-     * @param coveredFrom offset of the first batch that {@link #appended} will be given
+     * @param id the key prefix of the partition's rows
+     * @param coveredFrom the offset of the first batch that will be passed to {@link #appended}
      */
     public PartitionIndex(
             IndexStore store,
@@ -75,13 +84,12 @@ public final class PartitionIndex {
     }
 
     /**
-     * Takes note of a batch that was appended, before the log's new end is published. Under the
-     * log's lock.
+     * Indexes an appended batch. Runs under the append lock, before the new log end is published.
      *
-     * @param before the log's end before the batch
-     * @param generation of the segment it lies in
-     * @param mark how much the directory had taken in
-     * @return whether {@link #drain} has something to do now
+     * @param before the end of the log before this batch
+     * @param generation the generation of the batch's segment
+     * @param mark the append mark: the total bytes appended to the data directory before this batch
+     * @return whether there is something new for {@link #drain} to write
      */
     public boolean appended(RecordBatchHeader header, LogTail before, int generation, long mark) {
         boolean newEpoch = header.leaderEpoch() != appendedEpoch;
@@ -104,20 +112,25 @@ public final class PartitionIndex {
         return newEpoch || entry != null;
     }
 
-    /** The last known place at or before {@code offset}; null: scan the segment. */
+    /**
+     * Returns the last entry at or before {@code offset}, or null if the segment has to be scanned.
+     */
     public @Nullable SparseEntry floor(long offset) {
-        SparseEntry near = tail.floor(offset);
-        if (near != null) {
-            return near;
+        SparseEntry inMemory = tail.floor(offset);
+        if (inMemory != null) {
+            return inMemory;
         }
-        return judged() ? believe(store.floor(id, offset).orElse(null)) : null;
+        return tryValidateRows() ? verifyEntry(store.floor(id, offset).orElse(null)) : null;
     }
 
-    /** The last known place before which all timestamps are smaller; null: start at the start. */
+    /**
+     * Returns the last entry before which all timestamps are smaller, or null to scan from the
+     * start.
+     */
     public @Nullable SparseEntry floorByTime(long timestampMillis) {
-        SparseEntry near = tail.floorByTime(timestampMillis);
-        if (near != null || !judged()) {
-            return near;
+        SparseEntry inMemory = tail.floorByTime(timestampMillis);
+        if (inMemory != null || !tryValidateRows()) {
+            return inMemory;
         }
         SparseEntry best = null;
         long low = 0;
@@ -134,20 +147,20 @@ public final class PartitionIndex {
                 high = entry.get().baseOffset() - 1;
             }
         }
-        return believe(best);
+        return verifyEntry(best);
     }
 
     /**
-     * A place in a segment where a read may end: after {@code from}'s, at most at {@code
-     * positionMax}, its offset at most {@code offsetMax}. Null: scan.
+     * Returns an entry to which a read can skip: it is after {@code from} in the same segment, and
+     * at most at {@code positionMax} and {@code offsetMax}. Null if there is none.
      */
     public @Nullable SparseEntry lastWithin(SparseEntry from, long positionMax, long offsetMax) {
         long segment = from.segmentBaseOffset();
-        SparseEntry near = tail.lastWithin(segment, from.position(), positionMax, offsetMax);
-        if (near != null && near.generation() == from.generation()) {
-            return near;
+        SparseEntry inMemory = tail.lastWithin(segment, from.position(), positionMax, offsetMax);
+        if (inMemory != null && inMemory.generation() == from.generation()) {
+            return inMemory;
         }
-        if (!judged()) {
+        if (!tryValidateRows()) {
             return null;
         }
         List<SparseEntry> within =
@@ -159,29 +172,29 @@ public final class PartitionIndex {
                                         && entry.generation() == from.generation()
                                         && entry.position() <= positionMax
                                         && entry.baseOffset() <= offsetMax);
-        return within.isEmpty() ? null : believe(within.get(within.size() - 1));
+        return within.isEmpty() ? null : verifyEntry(within.get(within.size() - 1));
     }
 
     /**
-     * How much the directory had taken in when the batch at {@code offset} came, or less; or -1.
+     * Returns a lower bound on the append mark of the batch at {@code offset}, or -1 if unknown.
      */
     public long markAt(long offset) {
         return tail.markAt(offset);
     }
 
-    /** Starts of all leader epochs in the log, oldest first. Blocking; may read the whole log. */
+    /** Returns the start of each leader epoch, oldest first. Blocking; may scan the whole log. */
     public List<LeaderEpochStart> epochs() throws IOException {
-        writing.lock();
+        writeLock.lock();
         try {
             drain();
             List<LeaderEpochStart> known = store.epochs(id);
             int last = log.tail().lastLeaderEpoch();
-            // The first one has to reach back to the first batch, else rows of epochs are missing.
-            boolean whole =
+            // Epoch rows are missing unless they cover both the first and the last batch.
+            boolean complete =
                     !known.isEmpty()
                             && known.get(0).startOffset() <= log.firstSegmentOffset()
                             && known.get(known.size() - 1).leaderEpoch() >= last;
-            if (whole || last < 0) {
+            if (complete || last < 0) {
                 return known;
             }
             List<LeaderEpochStart> read = new ArrayList<>();
@@ -200,15 +213,15 @@ public final class PartitionIndex {
                     });
             return read;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Brings RocksDB up to the log's end. Background thread. */
+    /** Brings RocksDB up to the log end. Blocking; normally runs on the background thread. */
     public void drain() throws IOException {
-        writing.lock();
+        writeLock.lock();
         try {
-            IndexedUpTo from = filled();
+            IndexedUpTo from = repairRows();
             LogTail end = log.tail();
             List<SparseEntry> entries = tail.unwritten();
             List<LeaderEpochStart> epochs;
@@ -229,9 +242,9 @@ public final class PartitionIndex {
                             end.lastLeaderEpoch(),
                             end.maxTimestampMillis(),
                             lastEntry);
-            List<LeaderEpochStart> begun =
+            List<LeaderEpochStart> startedEpochs =
                     epochs.stream().filter(e -> e.leaderEpoch() > from.lastLeaderEpoch()).toList();
-            if (store.write(id, to, entries, begun)) {
+            if (store.write(id, to, entries, startedEpochs)) {
                 upTo = to;
                 if (!entries.isEmpty()) {
                     tail.written(entries.get(entries.size() - 1).baseOffset());
@@ -241,26 +254,27 @@ public final class PartitionIndex {
                 }
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     /**
-     * Up to where the rows are whole. A segment's renewal may find that all have to be made anew.
+     * Rebuilds missing and stale rows, and returns how far the rows reach. It fills the gap twice,
+     * because reindexing a segment can discard all rows.
      */
-    private IndexedUpTo filled() throws IOException {
-        IndexedUpTo from = fillGap(judge());
+    private IndexedUpTo repairRows() throws IOException {
+        IndexedUpTo from = fillGap(validateRows());
         if (outdated.isEmpty()) {
             return from;
         }
         for (ReplacedRange range : List.copyOf(outdated)) {
-            renew(range);
+            reindexSegment(range);
             outdated.remove(range);
         }
-        return fillGap(judge());
+        return fillGap(validateRows());
     }
 
-    /** Forgets everything from {@code endOffset} on; the log was cut there. */
+    /** Removes all entries from {@code endOffset} on, after the log was truncated there. */
     public void cut(long endOffset) {
         tail.cut(endOffset);
         sampler.restart();
@@ -268,20 +282,23 @@ public final class PartitionIndex {
         synchronized (newEpochs) {
             newEpochs.removeIf(start -> start.startOffset() >= endOffset);
         }
-        writing.lock();
+        writeLock.lock();
         try {
-            if (judge().offset() > endOffset) {
-                cutRows(endOffset);
+            if (validateRows().offset() > endOffset) {
+                truncateRows(endOffset);
             }
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Forgets everything before {@code startOffset}, where the oldest segment starts now. */
+    /**
+     * Removes all entries before {@code startOffset}, the base offset of the oldest remaining
+     * segment.
+     */
     public void forgetBelow(long startOffset) {
         tail.forgetBelow(startOffset);
-        writing.lock();
+        writeLock.lock();
         try {
             int firstKept = -1;
             for (LeaderEpochStart start : store.epochs(id)) {
@@ -291,36 +308,36 @@ public final class PartitionIndex {
             }
             store.forgetBelow(id, startOffset, Math.max(firstKept, 0));
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     /**
-     * Compaction put one segment in place of those in its range: its rows take the place of theirs.
-     * A crash may bring theirs back; then they are exchanged when somebody meets one.
+     * Replaces the rows of a range that compaction has rewritten into one segment. A crash may
+     * restore the old rows. They are then replaced again when a lookup hits one.
      */
     public void segmentsReplaced(ReplacedRange range) throws IOException {
-        writing.lock();
+        writeLock.lock();
         try {
             drain();
             tail.forgetBelow(range.endOffset());
-            renew(range);
+            reindexSegment(range);
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     /**
-     * Reads a segment's rows anew. What stands of leader epochs stays right: compaction keeps where
-     * they begin. Under {@link #writing}.
+     * Rebuilds one segment's entries. The epoch rows stay valid, because compaction preserves epoch
+     * boundaries. The caller holds {@link #writeLock}.
      */
-    private void renew(ReplacedRange range) throws IOException {
+    private void reindexSegment(ReplacedRange range) throws IOException {
         Optional<SparseEntry> first =
                 store.floor(id, range.baseOffset())
                         .filter(entry -> entry.baseOffset() == range.baseOffset());
         if (first.isEmpty()) {
-            // Nobody knows how large timestamps before it were.
-            startAnew(store.generation());
+            // The largest timestamp before this segment is unknown, so everything is rebuilt.
+            discardRows(store.generation());
             return;
         }
         List<SparseEntry> entries = new ArrayList<>();
@@ -346,43 +363,45 @@ public final class PartitionIndex {
         store.replace(id, range.baseOffset(), range.endOffset(), entries);
     }
 
-    private boolean judged() {
-        if (judgedGeneration == store.generation()) {
+    private boolean tryValidateRows() {
+        if (validatedGeneration == store.generation()) {
             return true;
         }
-        if (!writing.tryLock()) {
+        if (!writeLock.tryLock()) {
             return false;
         }
         try {
-            judge();
+            validateRows();
             return true;
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    /** Looks whether the rows are this log's; throws them away if not. */
-    private IndexedUpTo judge() {
+    /**
+     * Checks once per store generation that the rows belong to this log, and discards them if not.
+     */
+    private IndexedUpTo validateRows() {
         IndexedUpTo known = upTo;
         int generation = store.generation();
-        if (known != null && judgedGeneration == generation) {
+        if (known != null && validatedGeneration == generation) {
             return known;
         }
         if (known != null) {
-            return startAnew(generation);
+            return discardRows(generation);
         }
         Optional<IndexedUpTo> found = store.indexedUpTo(id);
         if (found.isEmpty()
                 || !found.get().partition().equals(partition)
-                || !vouchedFor(found.get())) {
-            return startAnew(generation);
+                || !matchesLog(found.get())) {
+            return discardRows(generation);
         }
         upTo = found.get();
-        judgedGeneration = generation;
+        validatedGeneration = generation;
         if (found.get().lastEntryOffset() >= 0) {
-            // Its last entry vouches for the rows before it. Those after it may be of batches that
-            // were lost in a crash, and others may stand in their place: they are read again.
-            cutRows(Math.min(found.get().offset(), log.tail().endOffset()));
+            // A matching last entry validates the rows before it. Later rows may describe batches
+            // that a crash lost and others have replaced, so they are rebuilt.
+            truncateRows(Math.min(found.get().offset(), log.tail().endOffset()));
         }
         return currentUpTo();
     }
@@ -392,7 +411,7 @@ public final class PartitionIndex {
         return current == null ? IndexedUpTo.nothing(partition, log.firstSegmentOffset()) : current;
     }
 
-    private boolean vouchedFor(IndexedUpTo found) {
+    private boolean matchesLog(IndexedUpTo found) {
         if (found.lastEntryOffset() < 0) {
             return found.offset() <= log.firstSegmentOffset();
         }
@@ -401,22 +420,22 @@ public final class PartitionIndex {
         return entry.isPresent() && log.holds(entry.get());
     }
 
-    private IndexedUpTo startAnew(int generation) {
+    private IndexedUpTo discardRows(int generation) {
         store.forget(id);
         IndexedUpTo nothing = IndexedUpTo.nothing(partition, log.firstSegmentOffset());
         upTo = nothing;
         rebuildTo = log.tail().endOffset();
-        judgedGeneration = generation;
+        validatedGeneration = generation;
         if (rebuildTo > nothing.offset()) {
             log.indexWasLost();
         }
         return nothing;
     }
 
-    private void cutRows(long endOffset) {
+    private void truncateRows(long endOffset) {
         SparseEntry last = store.floor(id, endOffset - 1).orElse(null);
         if (last == null || !log.holds(last)) {
-            startAnew(store.generation());
+            discardRows(store.generation());
             return;
         }
         List<LeaderEpochStart> before =
@@ -436,13 +455,15 @@ public final class PartitionIndex {
         rebuildTo = Math.max(rebuildTo, endOffset);
     }
 
-    /** The entry, if its batch is there; else the rows are wrong and go. */
-    private @Nullable SparseEntry believe(@Nullable SparseEntry entry) {
+    /**
+     * Returns the entry if it matches the log. Otherwise returns null, and has stale rows rebuilt.
+     */
+    private @Nullable SparseEntry verifyEntry(@Nullable SparseEntry entry) {
         if (entry == null || log.holds(entry)) {
             return entry;
         }
         if (entry.baseOffset() < log.firstSegmentOffset()) {
-            return null; // of a segment that is gone: not wrong, only of no use
+            return null; // Its segment was deleted, so the row is obsolete and not wrong.
         }
         Optional<ReplacedRange> replaced = log.replacementOf(entry);
         if (replaced.isPresent()) {
@@ -450,18 +471,18 @@ public final class PartitionIndex {
             log.indexWasLost();
             return null;
         }
-        if (writing.tryLock()) {
+        if (writeLock.tryLock()) {
             try {
                 LOG.warn("Index does not match its log, rebuilding it partition={}", partition);
-                startAnew(store.generation());
+                discardRows(store.generation());
             } finally {
-                writing.unlock();
+                writeLock.unlock();
             }
         }
         return null;
     }
 
-    /** Reads from the segments what RocksDB lacks before the tail begins. */
+    /** Rebuilds from the segments the rows that are neither in RocksDB nor in memory. */
     private IndexedUpTo fillGap(IndexedUpTo from) throws IOException {
         long gapEnd = Math.min(Math.max(tail.coveredFrom(), rebuildTo), log.tail().endOffset());
         if (from.offset() >= gapEnd || !store.isUsable()) {
@@ -470,8 +491,8 @@ public final class PartitionIndex {
         GapFill fill = new GapFill(store, id, from);
         SparseEntry hint = store.floor(id, from.offset()).filter(log::holds).orElse(null);
         log.forEachBatch(hint, from.offset(), gapEnd, fill);
-        IndexedUpTo filled = fill.finish();
-        upTo = filled;
-        return filled;
+        IndexedUpTo repairRows = fill.finish();
+        upTo = repairRows;
+        return repairRows;
     }
 }

@@ -24,19 +24,19 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * One open RocksDB and the native objects that belong to it. Its owner sees to it that nobody uses
- * it once it is closed: that would end the process.
+ * An open RocksDB and its native objects. The owner must ensure that it is not used after it is
+ * closed, which would crash the JVM.
  */
 final class RocksIndex implements AutoCloseable {
 
-    /** Under no partition's id; tells the format of all rows. */
+    /** The key of the row format's version. It is empty, so it belongs to no partition. */
     private static final byte[] FORMAT_KEY = {};
 
     private static final byte[] FORMAT = {2};
     private static final int BLOCK_BYTES = 8 << 10;
     private static final int SINGLE_DELETIONS_MAX = 64;
 
-    /** Deleted ranges that readers have to sort at most; more of them are written to a file. */
+    /** The memtable is flushed at this many range tombstones, because readers have to sort them. */
     private static final int DELETED_RANGES_MAX = 128;
 
     private static final int LOG_FILES_KEPT = 2;
@@ -56,7 +56,7 @@ final class RocksIndex implements AutoCloseable {
         this.writeOptions = new WriteOptions().setDisableWAL(true);
     }
 
-    /** Opens what is there, or makes it; a database of another format is refused. */
+    /** Opens or creates the database. Rejects one with another row format. */
     static RocksIndex open(Path directory, long memoryBytes) throws RocksDBException, IOException {
         NativeLibrary.load();
         Files.createDirectories(directory);
@@ -80,7 +80,7 @@ final class RocksIndex implements AutoCloseable {
         return index;
     }
 
-    /** Opens what is there without writing anything, not even RocksDB's own log. */
+    /** Opens an existing database without writing anything, not even RocksDB's own log. */
     static RocksIndex openReadOnly(Path directory) throws RocksDBException, IOException {
         NativeLibrary.load();
         Cache cache = new LRUCache(READ_ONLY_CACHE_BYTES);
@@ -98,7 +98,7 @@ final class RocksIndex implements AutoCloseable {
         }
     }
 
-    /** In place of a file beside the database. */
+    /** Keeps RocksDB from creating a log file in the database's directory. */
     private static final class SilentLogger extends Logger {
 
         SilentLogger(InfoLogLevel level) {
@@ -173,18 +173,18 @@ final class RocksIndex implements AutoCloseable {
         return database.get(readOptions, key);
     }
 
-    /** A view of all rows; closed by the caller. */
+    /** Returns an iterator over all rows, which the caller closes. */
     RocksIterator iterator() {
         return database.newIterator(readOptions);
     }
 
-    /** Fills a batch. */
+    /** Adds operations to a write batch. */
     @FunctionalInterface
     interface Filling {
         void fill(WriteBatch batch) throws RocksDBException;
     }
 
-    /** Writes what {@code filling} puts into a batch, all or nothing. */
+    /** Atomically writes the operations that {@code filling} adds. */
     void write(Filling filling) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             filling.fill(batch);
@@ -193,9 +193,9 @@ final class RocksIndex implements AutoCloseable {
     }
 
     /**
-     * Has {@code batch} remove the rows from {@code from} on and before {@code to}. Few rows go one
-     * by one: a deleted range, even of nothing, is sorted in among all others by the next reader,
-     * which with thousands of partitions costs it milliseconds.
+     * Adds the deletion of the rows in {@code [from, to)} to a batch. The first few rows are
+     * deleted individually. The next reader has to sort every range tombstone, even an empty one,
+     * among all others, which takes milliseconds with thousands of partitions.
      */
     void removeRange(WriteBatch batch, byte[] from, byte[] to) throws RocksDBException {
         try (RocksIterator rows = iterator()) {

@@ -4,9 +4,9 @@ import io.kq.protocol.record.RecordBatchHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the batches that get an entry: the first one seen, the first one of each segment, and one
- * whenever 64 KiB have passed since the last (more would cost RocksDB much and save a reader three
- * microseconds). Single thread.
+ * Chooses the batches that get an index entry: the first one seen, the first of each segment, and
+ * the next after every 64 KiB. A denser index would cost RocksDB much, and save a read only three
+ * microseconds. Not thread-safe.
  */
 final class Sampler {
 
@@ -15,7 +15,7 @@ final class Sampler {
     private long lastSegment = -1;
     private long lastPosition;
 
-    /** The batch's entry, or null if it gets none. */
+    /** Returns the batch's entry, or null if it gets none. */
     @Nullable SparseEntry sample(
             RecordBatchHeader header,
             long segmentBaseOffset,
@@ -37,7 +37,7 @@ final class Sampler {
                 maxBefore);
     }
 
-    /** The next batch gets an entry. */
+    /** Makes the next batch get an entry. */
     void restart() {
         lastSegment = -1;
     }

@@ -1,17 +1,17 @@
 package io.kq.log.index;
 
 /**
- * Where one batch is, and enough of its header to know it again. Two logs that have a batch of the
- * same leader epoch at the same offset are the same up to it (the log matching property, Raft
- * section 5.3), so an entry that fits its batch vouches for everything before it.
+ * An index entry: a batch's position, and enough of its header to recognize it. Two logs that have
+ * a batch with the same offset and leader epoch are identical up to it (log matching, Raft section
+ * 5.3). An entry that matches its batch therefore validates all earlier entries.
  *
- * @param baseOffset of the batch
- * @param segmentBaseOffset of the segment it is in
- * @param generation of that segment's file: a place in another file is of no use
- * @param position of its first byte in that segment
- * @param crc in its header
- * @param leaderEpoch in its header
- * @param maxTimestampBefore no record before the batch has a larger timestamp
+ * @param baseOffset the batch's base offset
+ * @param segmentBaseOffset the base offset of its segment
+ * @param generation the generation of that segment's file; the position is invalid in any other
+ * @param position the batch's position in that file
+ * @param crc the CRC in its header
+ * @param leaderEpoch the leader epoch in its header
+ * @param maxTimestampBefore an upper bound on the timestamps of all earlier records
  */
 public record SparseEntry(
         long baseOffset,

@@ -5,27 +5,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest entries of one partition, in memory: those not yet written to RocksDB, and before them
- * some that readers near the end will want. Added to by the appender, read by any thread.
+ * The newest index entries of one partition, in memory: those not yet written to RocksDB, and some
+ * earlier ones for readers near the log end. The appender adds entries, and any thread reads them.
  */
 final class TailIndex {
 
-    /** Entries kept for readers once they are written. */
+    /** The number of written entries that are kept for readers. */
     private static final int KEPT_COUNT = 512;
 
-    /** Unwritten entries beyond this many are given up; the gap is read from the segments later. */
+    /** Above this count the oldest entries are dropped, and later rebuilt from the segments. */
     private static final int COUNT_MAX = 1 << 16;
 
-    /** By base offset. Guarded by this. */
+    /** Ordered by base offset. Guarded by this. */
     private final List<SparseEntry> entries = new ArrayList<>();
 
-    /** For each entry, how much the directory had taken in when it was added. Guarded by this. */
+    /**
+     * Each entry's append mark: the total bytes appended to the directory before it. Guarded by
+     * this.
+     */
     private final List<Long> marks = new ArrayList<>();
 
-    /** How many of the first ones are in RocksDB. Guarded by this. */
+    /** The number of leading entries that are in RocksDB. Guarded by this. */
     private int writtenCount;
 
-    /** From here on no batch lacks its entry. Guarded by this. */
+    /** No entry is missing from this offset on. Guarded by this. */
     private long coveredFrom;
 
     TailIndex(long coveredFrom) {
@@ -45,7 +48,7 @@ final class TailIndex {
         return List.copyOf(entries.subList(writtenCount, entries.size()));
     }
 
-    /** Takes note that entries up to this base offset are in RocksDB now. */
+    /** Records that the entries up to this base offset are now in RocksDB. */
     synchronized void written(long lastBaseOffset) {
         while (writtenCount < entries.size()
                 && entries.get(writtenCount).baseOffset() <= lastBaseOffset) {
@@ -71,29 +74,29 @@ final class TailIndex {
         coveredFrom = Math.min(coveredFrom, endOffset);
     }
 
-    /** Forgets the entries before {@code startOffset}, where a segment starts. */
+    /** Drops the entries before {@code startOffset}, which is a segment's base offset. */
     synchronized void forgetBelow(long startOffset) {
-        int gone = floorIndex(startOffset - 1) + 1;
-        entries.subList(0, gone).clear();
-        marks.subList(0, gone).clear();
-        writtenCount = Math.max(0, writtenCount - gone);
+        int dropCount = floorIndex(startOffset - 1) + 1;
+        entries.subList(0, dropCount).clear();
+        marks.subList(0, dropCount).clear();
+        writtenCount = Math.max(0, writtenCount - dropCount);
         coveredFrom = Math.max(coveredFrom, startOffset);
     }
 
-    /** From here on no batch lacks its entry. */
+    /** The offset from which no entry is missing here. */
     synchronized long coveredFrom() {
         return coveredFrom;
     }
 
-    /** The last entry at or before {@code offset}; null if it may be older than what is here. */
+    /** Returns the last entry at or before {@code offset}, or null if none is in memory. */
     synchronized @Nullable SparseEntry floor(long offset) {
         int index = floorIndex(offset);
         return index < 0 ? null : entries.get(index);
     }
 
     /**
-     * How much the directory had taken in when the batch at {@code offset} came, or less; -1 if
-     * that is too long ago.
+     * Returns a lower bound on the append mark of the batch at {@code offset}, or -1 if the batch
+     * is older than all entries.
      */
     synchronized long markAt(long offset) {
         int index = floorIndex(offset);
@@ -106,7 +109,10 @@ final class TailIndex {
      */
     synchronized @Nullable SparseEntry lastWithin(
             long segmentBaseOffset, long afterPosition, long positionMax, long offsetMax) {
-        int index = Math.min(floorIndex(offsetMax), floorPlace(segmentBaseOffset, positionMax));
+        int index =
+                Math.min(
+                        floorIndex(offsetMax),
+                        floorIndexByPosition(segmentBaseOffset, positionMax));
         if (index < 0) {
             return null;
         }
@@ -116,7 +122,9 @@ final class TailIndex {
                 : null;
     }
 
-    /** The last entry before which all timestamps are smaller; null if that may be older. */
+    /**
+     * Returns the last entry before which all timestamps are smaller, or null if none is in memory.
+     */
     synchronized @Nullable SparseEntry floorByTime(long timestampMillis) {
         int low = 0;
         int high = entries.size() - 1;
@@ -145,8 +153,8 @@ final class TailIndex {
         return high;
     }
 
-    /** Index of the last entry at or before a place in a segment. */
-    private int floorPlace(long segmentBaseOffset, long position) {
+    /** Returns the index of the last entry at or before a position in a segment. */
+    private int floorIndexByPosition(long segmentBaseOffset, long position) {
         int low = 0;
         int high = entries.size() - 1;
         while (low <= high) {

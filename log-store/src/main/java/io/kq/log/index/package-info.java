@@ -1,10 +1,12 @@
 /**
- * Where batches are: the newest entries in memory, all in RocksDB; and where leader epochs start.
- * Rebuildable, never the truth: an entry counts only if the batch it names is found where it says.
- * Entry types: {@link io.kq.log.index.PartitionIndex} (of one partition), {@link
- * io.kq.log.index.IndexStore} (of a directory). Entries are added under the lock of the log,
- * written to RocksDB by a background thread, looked up by any. The only room with RocksDB. May call
- * segment, layout, protocol, runtime.
+ * The sparse index of batch positions and leader epochs. The newest entries are in memory, and all
+ * are written to RocksDB. The index is derived from the segments and can be rebuilt, so a stored
+ * entry is trusted only if it matches its batch.
+ *
+ * <p>The entry points are {@link io.kq.log.index.PartitionIndex}, for one partition, and {@link
+ * io.kq.log.index.IndexStore}, for a data directory. Entries are added under the log's append lock,
+ * written by a background thread, and looked up on any thread. This is the only package that uses
+ * RocksDB. May import segment, layout, protocol and runtime.
  */
 @NullMarked
 package io.kq.log.index;

@@ -35,7 +35,7 @@ class NativeLibraryTest {
     /** A process that is killed could not delete it any more. */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void itsFileHasNoNameOnceItIsLoaded() throws IOException {
+    void libraryFileIsUnlinkedOnceLoaded() throws IOException {
         NativeLibrary.load();
         List<String> mapped =
                 Files.readAllLines(Path.of("/proc/self/maps")).stream()

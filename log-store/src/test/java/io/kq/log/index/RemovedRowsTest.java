@@ -37,7 +37,7 @@ class RemovedRowsTest {
     }
 
     @Test
-    void aCutTakesWhatIsAboveWhetherItIsLittleOrMuch() {
+    void truncationRemovesFewOrManyRows() {
         for (int above : new int[] {0, 1, 63, 64, 65, 66, 300}) {
             try (IndexStore store = IndexStore.open(directory.resolve("cut" + above), 8 << 20)) {
                 fill(store, ID - 1, 2);
@@ -52,7 +52,7 @@ class RemovedRowsTest {
     }
 
     @Test
-    void whatIsBelowTheLogStartGoesWhetherItIsLittleOrMuch() {
+    void advancingTheLogStartRemovesFewOrManyRows() {
         for (int below : new int[] {0, 1, 64, 65, 300}) {
             try (IndexStore store = IndexStore.open(directory.resolve("start" + below), 8 << 20)) {
                 fill(store, ID - 1, 2);
@@ -65,7 +65,7 @@ class RemovedRowsTest {
     }
 
     @Test
-    void aForgottenPartitionHasNoRows() {
+    void deletedPartitionHasNoRows() {
         for (int count : new int[] {1, 64, 65, 300}) {
             try (IndexStore store = IndexStore.open(directory.resolve("all" + count), 8 << 20)) {
                 fill(store, ID - 1, 2);
