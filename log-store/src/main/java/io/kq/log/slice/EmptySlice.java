@@ -3,9 +3,9 @@ package io.kq.log.slice;
 import java.nio.ByteBuffer;
 
 /**
- * Nothing to read.
+ * A slice without batches.
  *
- * @param nextOffset the offset asked for
+ * @param nextOffset the requested offset
  */
 public record EmptySlice(long nextOffset) implements LogSlice {
 

@@ -15,7 +15,11 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Whole batches in a segment file that stays open as long as this is. */
+/**
+ * A slice of a segment file. It pins the file, so it stays readable if the segment is deleted.
+ * Verification keeps the bytes in a pooled buffer if one is free, so that they are not read twice,
+ * and then releases the file early. It has one owner at a time.
+ */
 public final class FileSlice implements LogSlice {
 
     /** Small enough to stay in a core's L2 cache between the kernel's copy and the CRC. */
@@ -32,18 +36,18 @@ public final class FileSlice implements LogSlice {
     private boolean pinned = true;
     private boolean verified;
 
-    /** All its bytes, once they were read to be checked and there was room to keep them. */
+    /** The slice's bytes, if they have been loaded into a pooled buffer. */
     private @Nullable ByteBuffer content;
 
-    /** Where the content lies; given back when this is closed. */
-    private @Nullable PieceMemory taken;
+    /** The pooled buffer for {@link #content}, which is returned when the slice is closed. */
+    private @Nullable PieceMemory pooled;
 
     /**
-     * Takes over one pin of {@code file}.
+     * Creates a slice that takes over one pin of {@code file}.
      *
-     * @param open what the pin gave
-     * @param damages told if {@link #verify} finds any
-     * @param memory by which {@link #verify} reads, and where it keeps what it has read
+     * @param open the handle that the pin returned
+     * @param damages receives any corruption that {@link #verify} finds
+     * @param memory the pool through which {@link #verify} reads
      */
     public FileSlice(
             SegmentFile file,
@@ -84,18 +88,18 @@ public final class FileSlice implements LogSlice {
     public void read(int position, ByteBuffer target) throws IOException {
         range.requireWithin(position, target.remaining());
         requireOpen();
-        ByteBuffer kept = content;
-        if (kept != null) {
-            target.put(kept.slice(position, target.remaining()));
+        ByteBuffer loaded = content;
+        if (loaded != null) {
+            target.put(loaded.slice(position, target.remaining()));
             return;
         }
         int wanted = target.remaining();
         if (open.read(target, range.position() + position) < wanted) {
-            throw wasCut();
+            throw truncatedError();
         }
     }
 
-    private EOFException wasCut() {
+    private EOFException truncatedError() {
         return new EOFException(file.path() + " was truncated while it was read");
     }
 
@@ -108,22 +112,25 @@ public final class FileSlice implements LogSlice {
         }
     }
 
-    /** {@code sendsFile}: no copy is kept if the read finds the bytes in the page cache. */
+    /**
+     * Reads and verifies the slice. With {@code sendsFile}, it keeps no copy of bytes that are in
+     * the page cache, because sendfile will send them.
+     */
     private void readAndCheck(boolean sendsFile) throws IOException {
-        taken = memory.take(range.sizeBytes());
-        if (taken == null) {
+        pooled = memory.take(range.sizeBytes());
+        if (pooled == null) {
             check(ByteBuffer.allocate(BatchScanner.LONG_READ_BYTES).limit(0));
             return;
         }
-        ByteBuffer bytes = memory.read(file, open, taken, range.position(), range.sizeBytes());
-        boolean whole = bytes.remaining() == range.sizeBytes(); // else the log is being cut
+        ByteBuffer bytes = memory.read(file, open, pooled, range.position(), range.sizeBytes());
+        boolean whole = bytes.remaining() == range.sizeBytes(); // Fewer if truncated.
         check(bytes);
         if (sendsFile && file.isCached(range.position())) {
-            memory.give(taken);
-            taken = null;
+            memory.give(pooled);
+            pooled = null;
         } else if (whole) {
             content = bytes;
-            unpin(); // a slow reader of what is in memory keeps no deleted file on the disk
+            unpin(); // A slow consumer must not keep a deleted file on disk.
         }
     }
 
@@ -136,7 +143,10 @@ public final class FileSlice implements LogSlice {
         }
     }
 
-    /** Bytes that are not cached must be read here anyway, or an event loop would wait for them. */
+    /**
+     * Whether the CRC check can be left to the client. Uncached bytes must be read here anyway, or
+     * an event loop would wait for the disk.
+     */
     private boolean isLeftToTheClient() {
         return !memory.checksCachedSends()
                 && file.isInPageCache(range.position(), range.sizeBytes());
@@ -156,15 +166,15 @@ public final class FileSlice implements LogSlice {
         }
     }
 
-    /** What is hot and was not checked is read now. */
+    /** Loads a hot slice into a pooled buffer, if verification has not already done so. */
     @Override
     public @Nullable ByteBuffer inPlace(int position, int count) throws IOException {
         requireOpen();
         range.requireWithin(position, count);
-        if (content == null && hot && taken == null) {
-            taken = memory.take(range.sizeBytes());
-            if (taken != null) {
-                ByteBuffer bytes = taken.room(range.position(), range.sizeBytes());
+        if (content == null && hot && pooled == null) {
+            pooled = memory.take(range.sizeBytes());
+            if (pooled != null) {
+                ByteBuffer bytes = pooled.room(range.position(), range.sizeBytes());
                 read(0, bytes);
                 content = bytes.flip();
             }
@@ -217,7 +227,7 @@ public final class FileSlice implements LogSlice {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             unpin();
-            PieceMemory free = taken;
+            PieceMemory free = pooled;
             content = null;
             if (free != null) {
                 memory.give(free);

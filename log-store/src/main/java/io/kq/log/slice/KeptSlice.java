@@ -10,23 +10,26 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Whole batches that were appended a moment ago, and are still in memory. */
+/**
+ * A slice of recently appended batches, which is served from the log's {@link RecentBytes} cache
+ * without file I/O. It holds a reference to the buffer until it is closed.
+ */
 public final class KeptSlice implements LogSlice {
 
     private final BatchRange range;
     private final KeptBytes bytes;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Takes over one hold of {@code bytes}. */
+    /** Takes over one reference to {@code bytes}. */
     private KeptSlice(BatchRange range, KeptBytes bytes) {
         this.range = range;
         this.bytes = bytes;
     }
 
     /**
-     * The batches in {@code range} if they are in memory; null: they are to be read from the file.
+     * Returns a slice of {@code range} if it is cached, or null if it has to be read from the file.
      *
-     * @param tail the log's end, now or a moment ago
+     * @param tail the end of the log; it may be slightly stale
      */
     public static @Nullable KeptSlice find(
             RecentBytes recent, LogTail tail, Segment segment, @Nullable BatchRange range) {
@@ -62,7 +65,7 @@ public final class KeptSlice implements LogSlice {
         target.put(inPlace(position, target.remaining()));
     }
 
-    /** It was checked when it came, and has been in memory since. */
+    /** Does nothing: the batches were verified on append, and have stayed in memory since. */
     @Override
     public void verify() {}
 

@@ -9,42 +9,43 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of a segment file that holds whole batches, handed out without reading it. It stays
- * readable until closed, also if its segment is deleted meanwhile. One owner at a time.
+ * The result of a log read: a view of whole batches whose bytes need not have been loaded yet, like
+ * a slice of Kafka's {@code FileRecords}. It stays readable until it is closed, even if its segment
+ * is deleted. It has one owner at a time.
  */
 public interface LogSlice extends AutoCloseable {
 
-    /** Size of the piece; 0 if there was nothing to read. */
+    /** The size of the slice; 0 if there was nothing to read. */
     int sizeBytes();
 
-    /** Base offset of the first batch in it; meaningless when empty. */
+    /** The base offset of the first batch. Undefined for an empty slice. */
     long baseOffset();
 
     /**
-     * Offset after the last record in it: where a reader goes on. Equals the offset asked for when
-     * empty.
+     * The offset after the last batch, from which the next read continues. For an empty slice it is
+     * the requested offset.
      */
     long nextOffset();
 
     /**
-     * Whether the bytes are very likely in the page cache, because they were appended a short while
-     * ago: then they may be read on an event loop.
+     * Whether the bytes were appended so recently that they are very likely in the page cache. A
+     * hot slice may be read on an event loop.
      */
     boolean isHot();
 
     /**
-     * Fills {@code target} from {@code position} (relative to the piece). Blocking if not hot.
+     * Fills {@code target} from {@code position} within the slice. Blocking if not hot.
      *
-     * @throws IllegalArgumentException if that reaches over the piece's end
+     * @throws IllegalArgumentException if that range extends past the slice's end
      */
     void read(int position, ByteBuffer target) throws IOException;
 
     /**
-     * Checks the CRC of every batch in it by reading it whole: for pieces that are not hot, before
-     * they go out, since bad bytes must never be served. Blocking if not hot. After a check that
-     * has passed, a further one does nothing.
+     * Reads the whole slice and checks each batch's CRC. Callers verify a slice that is not hot
+     * before they send it, so that corrupt data is never served. Blocking if not hot. Does nothing
+     * once a check has passed.
      *
-     * @throws io.kq.protocol.RejectedException STORAGE_FAULT, naming file and position
+     * @throws io.kq.protocol.RejectedException STORAGE_FAULT, naming the file and position
      */
     void verify() throws IOException;
 
@@ -57,7 +58,7 @@ public interface LogSlice extends AutoCloseable {
         verify();
     }
 
-    /** Copies the whole piece to {@code out} through {@code scratch}. Blocking if not hot. */
+    /** Copies the whole slice to {@code out} through {@code scratch}. Blocking if not hot. */
     default void writeTo(OutputStream out, byte[] scratch) throws IOException {
         int size = sizeBytes();
         for (int done = 0; done < size; ) {
@@ -69,22 +70,24 @@ public interface LogSlice extends AutoCloseable {
     }
 
     /**
-     * The bytes where they lie in memory outside the heap; they stay as they are until this is
-     * closed. Null: they are nowhere, and may be {@link #read}.
+     * Returns a view of the bytes in direct memory, which is valid until the slice is closed. Null
+     * if they are not in memory, in which case the caller uses {@link #read}.
      */
     default @Nullable ByteBuffer inPlace(int position, int count) throws IOException {
         return null;
     }
 
     /**
-     * The bytes where they lie in a file, which stays open until this is closed. Null: they are in
-     * memory, or have no file to be sent from.
+     * Returns the bytes as a file range for sendfile, which is valid until the slice is closed.
+     * Null if they are in memory, or have no file to be sent from.
      */
     default @Nullable FileRange inFile(int position, int count) throws IOException {
         return null;
     }
 
-    /** For a slice that was read as committed: the aborted transactions with batches in it. */
+    /**
+     * For a {@code read_committed} read, the aborted transactions that have batches in the slice.
+     */
     default List<AbortedTransaction> abortedTransactions() {
         return List.of();
     }

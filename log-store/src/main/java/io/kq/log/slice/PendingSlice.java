@@ -1,6 +1,8 @@
 package io.kq.log.slice;
 
-/** Stands for records that are still being downloaded. It is empty, but the log is not. */
+/**
+ * An empty slice that stands for records that are still being downloaded, and not for the log end.
+ */
 public record PendingSlice(LogSlice slice) implements ForwardingSlice {
 
     public static PendingSlice at(long offset) {

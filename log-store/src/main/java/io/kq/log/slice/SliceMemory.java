@@ -13,42 +13,46 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded number of places for pieces that are read from the disk: what was read to be checked is
- * sent from there, and not read again. Made when they are first wanted, then kept. Any thread.
+ * A bounded pool of direct buffers for slices that are read from disk. A slice that was read for
+ * verification is sent from its buffer, and not read again. Buffers are allocated on demand and
+ * then reused. Thread-safe.
  */
 public final class SliceMemory {
 
     private final DirectReads disk;
     private final boolean checksCachedSends;
 
-    /** The one that was given back last is taken first: it is still in the processor's caches. */
+    /** Used last in, first out, because the latest buffer may still be in the CPU caches. */
     private final LinkedBlockingDeque<PieceMemory> free;
 
-    private final ReentrantLock making = new ReentrantLock();
+    private final ReentrantLock allocationLock = new ReentrantLock();
 
-    /** Guarded by {@link #making}. */
-    private int unmade;
+    /** How many more buffers may be allocated. Guarded by {@link #allocationLock}. */
+    private int unallocatedCount;
 
     private final TailMemory tail;
 
     /**
-     * Nothing is made yet.
+     * Creates a pool, without allocating yet.
      *
-     * @param bytesMax of all pieces, which take up to two thirds more; below 1 MiB there are none.
-     *     As much again of what was appended last
-     * @param disk by which pieces are read
+     * @param bytesMax the total capacity of the buffers; below 1 MiB there are none. Alignment adds
+     *     up to two thirds, and the {@link TailMemory} gets the same capacity again.
+     * @param disk performs the reads
      */
     public SliceMemory(long bytesMax, DirectReads disk) {
         this(bytesMax, disk, true);
     }
 
-    /** The same, where {@link LogSlice#verifyInFile} may leave cached bytes unread. */
+    /**
+     * Creates a pool. Unless {@code checksCachedSends}, {@link LogSlice#verifyInFile} skips bytes
+     * that are in the page cache.
+     */
     public SliceMemory(long bytesMax, DirectReads disk, boolean checksCachedSends) {
         this.checksCachedSends = checksCachedSends;
         this.disk = disk;
         int count = (int) Math.min(Integer.MAX_VALUE, bytesMax / PieceMemory.BYTES_MAX);
         this.free = new LinkedBlockingDeque<>(Math.max(1, count));
-        this.unmade = count;
+        this.unallocatedCount = count;
         this.tail = new TailMemory(bytesMax);
     }
 
@@ -56,46 +60,50 @@ public final class SliceMemory {
         return checksCachedSends;
     }
 
-    /** For what was appended last. */
+    /** The pool in which logs cache their newest bytes. */
     public TailMemory tail() {
         return tail;
     }
 
-    /** Reads a piece that is likely not in the page cache; see {@link DirectReads#read}. */
+    /** Reads a range that is probably not in the page cache. See {@link DirectReads#read}. */
     ByteBuffer read(
             SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
             throws IOException {
         return disk.read(file, open, memory, position, sizeBytes);
     }
 
-    /** Memory for so many bytes; null: the piece is too large, or there is none just now. */
+    /** Takes a buffer from the pool. Returns null if the size is too large or none is available. */
     @Nullable PieceMemory take(int sizeBytes) {
         if (sizeBytes > PieceMemory.BYTES_MAX) {
             return null;
         }
-        PieceMemory kept = free.pollFirst();
-        return kept != null ? kept : makeMore();
+        PieceMemory pooled = free.pollFirst();
+        return pooled != null ? pooled : allocateMore();
     }
 
-    /** Who comes while another one makes some goes without: it may be an event loop. */
-    private @Nullable PieceMemory makeMore() {
-        if (!making.tryLock()) {
+    /**
+     * Allocates more buffers. It does not wait for another thread's allocation, because the caller
+     * may be an event loop.
+     */
+    private @Nullable PieceMemory allocateMore() {
+        if (!allocationLock.tryLock()) {
             return null;
         }
         try {
-            PieceMemory kept = free.pollFirst();
-            if (kept != null || unmade == 0) {
-                return kept;
+            PieceMemory pooled = free.pollFirst();
+            if (pooled != null || unallocatedCount == 0) {
+                return pooled;
             }
-            List<PieceMemory> made = PieceMemory.make(Math.min(unmade, PieceMemory.TOGETHER_MAX));
-            unmade -= made.size();
-            free.addAll(made.subList(1, made.size()));
-            return made.get(0);
+            List<PieceMemory> allocated =
+                    PieceMemory.make(Math.min(unallocatedCount, PieceMemory.TOGETHER_MAX));
+            unallocatedCount -= allocated.size();
+            free.addAll(allocated.subList(1, allocated.size()));
+            return allocated.get(0);
         } catch (OutOfMemoryError e) {
-            unmade--; // Each such try is slow, so they come to an end.
-            return null; // The JVM's bound for memory outside the heap: copies go on as ever.
+            unallocatedCount--; // A failed allocation is slow, so the attempts are limited.
+            return null; // Direct memory is exhausted. Callers fall back to copying.
         } finally {
-            making.unlock();
+            allocationLock.unlock();
         }
     }
 

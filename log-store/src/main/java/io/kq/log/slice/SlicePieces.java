@@ -8,37 +8,37 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slice that was read at once and is sent in pieces of whole batches. It stays open until this
- * and all its pieces are closed. One owner; pieces are their takers'.
+ * Splits a slice into smaller slices of whole batches, so that one read can be sent in several
+ * messages. The source stays open until this object and all its pieces are closed. It has one
+ * owner, and the caller of {@link #next} owns each piece.
  */
 public final class SlicePieces implements AutoCloseable {
 
-    private final LogSlice whole;
+    private final LogSlice source;
     private final ByteBuffer header = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
 
-    /** This, as long as it is open, and the pieces that are. */
-    private final AtomicInteger users = new AtomicInteger(1);
+    /** The reference count of the source: one for this object, and one for each open piece. */
+    private final AtomicInteger refCount = new AtomicInteger(1);
 
     private int position;
     private boolean closed;
 
-    /** Takes {@code whole} over. */
-    public SlicePieces(LogSlice whole) {
-        this.whole = whole;
+    /** Takes ownership of {@code source}. */
+    public SlicePieces(LogSlice source) {
+        this.source = source;
     }
 
-    /** Whether there is another piece. */
     public boolean hasNext() {
-        return position < whole.sizeBytes();
+        return position < source.sizeBytes();
     }
 
-    /** The next batches, at most {@code bytesMax}, at least one. */
+    /** Returns the next batches: at most {@code bytesMax} bytes, but at least one batch. */
     public LogSlice next(int bytesMax) throws IOException {
         int start = position;
         RecordBatchHeader first = headerAt(start);
         RecordBatchHeader last = first;
         int end = start + first.sizeBytes();
-        while (end < whole.sizeBytes()) {
+        while (end < source.sizeBytes()) {
             RecordBatchHeader more = headerAt(end);
             if (end - start + more.sizeBytes() > bytesMax) {
                 break;
@@ -47,12 +47,12 @@ public final class SlicePieces implements AutoCloseable {
             end += more.sizeBytes();
         }
         position = end;
-        users.incrementAndGet();
+        refCount.incrementAndGet();
         return new Piece(start, end - start, first.baseOffset(), last.nextOffset());
     }
 
     private RecordBatchHeader headerAt(int batch) throws IOException {
-        whole.read(batch, header.clear());
+        source.read(batch, header.clear());
         return RecordBatchHeader.read(header, 0);
     }
 
@@ -60,13 +60,13 @@ public final class SlicePieces implements AutoCloseable {
     public void close() {
         if (!closed) {
             closed = true;
-            leave();
+            release();
         }
     }
 
-    private void leave() {
-        if (users.decrementAndGet() == 0) {
-            whole.close();
+    private void release() {
+        if (refCount.decrementAndGet() == 0) {
+            source.close();
         }
     }
 
@@ -102,7 +102,7 @@ public final class SlicePieces implements AutoCloseable {
 
         @Override
         public boolean isHot() {
-            return whole.isHot();
+            return source.isHot();
         }
 
         @Override
@@ -111,27 +111,27 @@ public final class SlicePieces implements AutoCloseable {
                 throw new IllegalArgumentException(
                         target.remaining() + " bytes from " + from + " of " + sizeBytes);
             }
-            whole.read(start + from, target);
+            source.read(start + from, target);
         }
 
-        /** The whole one was checked. */
+        /** Does nothing, because the source was verified as a whole. */
         @Override
         public void verify() {}
 
         @Override
         public @Nullable ByteBuffer inPlace(int from, int count) throws IOException {
-            return whole.inPlace(start + from, count);
+            return source.inPlace(start + from, count);
         }
 
         @Override
         public @Nullable FileRange inFile(int from, int count) throws IOException {
-            return whole.inFile(start + from, count);
+            return source.inFile(start + from, count);
         }
 
         @Override
         public void close() {
             if (open.compareAndSet(1, 0)) {
-                leave();
+                release();
             }
         }
     }

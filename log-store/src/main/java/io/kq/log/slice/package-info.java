@@ -1,7 +1,7 @@
 /**
- * Pieces of segment files that are handed out without being read. Entry type: {@link
- * io.kq.log.slice.LogSlice}. One owner at a time, any thread; reading blocks unless the piece is
- * hot. May call log.io, log.producer, log.segment, log.recovery.
+ * Slices: the results of log reads, which refer to batches without copying them. The entry point is
+ * {@link io.kq.log.slice.LogSlice}. A slice has one owner at a time, on any thread, and reading it
+ * blocks unless it is hot. May import log.io, log.producer, log.segment and log.recovery.
  */
 @NullMarked
 package io.kq.log.slice;

@@ -19,7 +19,7 @@ class SliceMemoryTest {
     private final SliceMemory memory = new SliceMemory((long) COUNT * BYTES_MAX, new DirectReads());
 
     @Test
-    void thereAreAsManyPiecesAsItsBoundAllowsAndThenThoseThatAreGivenBack() {
+    void poolAllocatesUpToItsLimitAndThenReusesBuffers() {
         List<PieceMemory> all = takeAll();
         assertThat(all).hasSize(COUNT);
 
@@ -29,7 +29,7 @@ class SliceMemoryTest {
     }
 
     @Test
-    void noPieceReachesIntoAnotherWhereverItLiesInItsFile() {
+    void buffersNeverOverlapAtAnyFilePosition() {
         List<PieceMemory> all = takeAll();
         long lastOfABlock = (1 << 20) - 1;
         for (int i = 0; i < COUNT; i++) {
@@ -44,7 +44,7 @@ class SliceMemoryTest {
     }
 
     @Test
-    void theFirstPieceBeginsWhereAHugePageDoes() {
+    void firstBufferIsAlignedToAHugePage() {
         assertThat(takeAll().get(0).room(0, 1).alignmentOffset(0, 2 << 20)).isZero();
     }
 
