@@ -26,13 +26,14 @@ final class AbortedIndex {
     private final LogProducers producers;
     private final LogSyncer syncer;
 
-    /** Null until it is needed, which it is not in most logs. Guarded by this. */
+    /** Created on first use, because most logs have no transactions. Guarded by this. */
     private @Nullable Map<Segment, Cached> cache;
 
     /**
      * The transactions at the end of a sealed segment.
      *
-     * @param cutCount of the log when they were read: a truncation can reopen the segment
+     * @param cutCount the log's truncation counter when they were read. A truncation can make the
+     *     segment active again, which invalidates the entry.
      */
     private record Cached(int cutCount, SoftReference<TransactionSnapshot> transactions) {}
 
@@ -78,15 +79,18 @@ final class AbortedIndex {
         return true;
     }
 
-    /** A segment was sealed, and its snapshot is not written yet. Under the log's lock. */
+    /**
+     * Caches the transactions of a segment that was just sealed, whose snapshot is not written yet.
+     * Runs under the append lock.
+     */
     void sealed(Segment segment, TransactionSnapshot atEnd) {
         if (producers.hasTransactions()) {
-            remember(segment, contents.cutCount(), atEnd);
+            putInCache(segment, contents.cutCount(), atEnd);
         }
     }
 
     private TransactionSnapshot sealed(List<Segment> all, int index) throws IOException {
-        int cuts = contents.cutCount();
+        int truncationsAtStart = contents.cutCount();
         Segment segment = all.get(index);
         Optional<TransactionSnapshot> known = cached(segment);
         if (known.isPresent()) {
@@ -98,11 +102,14 @@ final class AbortedIndex {
                     syncer.transactionsAt(all.get(index + 1).baseOffset())
                             .filter(atEnd -> atEnd.abortsFrom() <= segment.baseOffset());
         }
-        return known.isPresent() ? remember(segment, cuts, known.get()) : rebuild(all, index, cuts);
+        return known.isPresent()
+                ? putInCache(segment, truncationsAtStart, known.get())
+                : rebuild(all, index, truncationsAtStart);
     }
 
     /** Scans from the nearest segment start at which the open transactions are known. */
-    private TransactionSnapshot rebuild(List<Segment> all, int index, int cuts) throws IOException {
+    private TransactionSnapshot rebuild(List<Segment> all, int index, int truncationsAtStart)
+            throws IOException {
         int first = index;
         Optional<TransactionSnapshot> known = atStart(all, first);
         while (known.isEmpty() && first > 0) {
@@ -110,7 +117,7 @@ final class AbortedIndex {
         }
         TransactionSnapshot state = known.orElse(TransactionSnapshot.NONE);
         for (Segment segment : all.subList(first, index + 1)) {
-            state = remember(segment, cuts, TransactionScan.of(segment, state));
+            state = putInCache(segment, truncationsAtStart, TransactionScan.of(segment, state));
         }
         return state;
     }
@@ -127,12 +134,12 @@ final class AbortedIndex {
                 .map(cached -> cached.transactions().get());
     }
 
-    private synchronized TransactionSnapshot remember(
-            Segment segment, int cuts, TransactionSnapshot atEnd) {
+    private synchronized TransactionSnapshot putInCache(
+            Segment segment, int truncationsAtStart, TransactionSnapshot atEnd) {
         if (cache == null) {
             cache = new WeakHashMap<>();
         }
-        cache.put(segment, new Cached(cuts, new SoftReference<>(atEnd)));
+        cache.put(segment, new Cached(truncationsAtStart, new SoftReference<>(atEnd)));
         return atEnd;
     }
 }

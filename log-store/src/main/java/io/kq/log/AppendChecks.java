@@ -19,9 +19,9 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 
 /**
- * What a batch must be before it is let into a log, judged by its header and its CRC. A batch that
- * {@link BatchValidator} has validated is not read again. Any other is looked into only for the
- * keys that a compacted topic needs. Pure.
+ * Validates a batch's header and CRC before it is appended. A batch that {@link BatchValidator} has
+ * validated is not read again. The records of any other batch are read only if the topic is
+ * compacted, to check that each has a key. The class has no state and runs on the appending thread.
  */
 final class AppendChecks {
 
@@ -34,11 +34,11 @@ final class AppendChecks {
     private AppendChecks() {}
 
     /**
-     * Refuses a batch that a client may not append.
+     * Rejects a batch that a client may not append.
      *
-     * @param pace at which the node looks into large ones
+     * @param pace limits how often the node decompresses large batches
      * @throws RejectedException CORRUPT_BATCH, MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION,
-     *     INVALID_ARGUMENT; OVERLOADED: there were too many large ones
+     *     INVALID_ARGUMENT; OVERLOADED if that limit is exceeded
      */
     static void fromClient(BatchBytes batch, LogConfig config, LookPace pace, long nowMillis) {
         MirrorAppends.requireWritable(config);
@@ -58,7 +58,7 @@ final class AppendChecks {
         }
     }
 
-    /** The checks of the header that no rewrite can satisfy. */
+    /** Checks the properties of a header that {@link BatchValidator} cannot correct. */
     static void checkEnvelope(BatchBytes batch, LogConfig config) {
         RecordBatchHeader header = batch.header();
         checkShape(batch);
@@ -90,8 +90,9 @@ final class AppendChecks {
     }
 
     /**
-     * For a client's batches, of which the first was checked and judged. Where keys are looked at,
-     * each goes alone: that is paced.
+     * Selects a client's batches for one write. The first has already passed validation and the
+     * sequence check. A batch whose keys must still be checked is written alone, because that check
+     * is rate-limited.
      */
     record ClientRules(int leaderEpoch, LogConfig config, long nowMillis)
             implements RunChoice.Rules {
@@ -105,8 +106,8 @@ final class AppendChecks {
             try {
                 checkAllButKeys(next, config, nowMillis);
                 return true;
-            } catch (RejectedException refused) {
-                return false; // It is told why when it is the first of the next run.
+            } catch (RejectedException rejected) {
+                return false; // The error is reported when it starts the next write.
             }
         }
 
@@ -119,8 +120,8 @@ final class AppendChecks {
     }
 
     /**
-     * For a leader's batches, which keep their stamps. Refuses with CORRUPT_BATCH,
-     * FENCED_LEADER_EPOCH, OFFSET_OUT_OF_RANGE.
+     * Selects the batches that a follower copies from its leader. They keep their offsets and
+     * leader epochs. Rejects with CORRUPT_BATCH, FENCED_LEADER_EPOCH or OFFSET_OUT_OF_RANGE.
      */
     record LeaderRules() implements RunChoice.Rules {
 
@@ -131,13 +132,13 @@ final class AppendChecks {
 
         @Override
         public StampedBatch stamp(BatchBytes batch, LogTail end) {
-            return following(end, batch);
+            return acceptReplicated(end, batch);
         }
     }
 
-    private static StampedBatch following(LogTail tail, BatchBytes batch) {
+    private static StampedBatch acceptReplicated(LogTail tail, BatchBytes batch) {
         fromLeader(batch);
-        BatchBytes next = behind(tail.endOffset(), batch);
+        BatchBytes next = trimPlaceholder(tail.endOffset(), batch);
         RecordBatchHeader header = next.header();
         requireEpoch(header.leaderEpoch(), tail);
         if (header.baseOffset() != tail.endOffset()) {
@@ -151,8 +152,11 @@ final class AppendChecks {
         return StampedBatch.asSent(next);
     }
 
-    /** The leader may have compacted beyond what this log has of the same offsets. */
-    private static BatchBytes behind(long endOffset, BatchBytes batch) {
+    /**
+     * Trims a placeholder batch that straddles the log end offset to the part that this log lacks.
+     * The leader's compaction can merge offsets that a follower has with offsets that it has not.
+     */
+    private static BatchBytes trimPlaceholder(long endOffset, BatchBytes batch) {
         RecordBatchHeader header = batch.header();
         if (header.baseOffset() >= endOffset
                 || header.nextOffset() <= endOffset
@@ -171,7 +175,7 @@ final class AppendChecks {
         return BatchBytes.of(rest);
     }
 
-    /** Refuses to move the start of a log that is not empty, or to move it backwards. */
+    /** Rejects moving the start of a log that is not empty, or moving it backwards. */
     static void requireEmpty(LogContents contents, long offset) {
         LogTail tail = contents.tail();
         boolean empty =
@@ -189,7 +193,7 @@ final class AppendChecks {
         }
     }
 
-    /** Refuses a leader epoch that is older than the log's last one. */
+    /** Rejects a leader epoch that is older than that of the log's last batch. */
     static void requireEpoch(int leaderEpoch, LogTail tail) {
         if (leaderEpoch < tail.lastLeaderEpoch()) {
             throw new RejectedException(
@@ -201,14 +205,14 @@ final class AppendChecks {
         }
     }
 
-    /** Refuses a batch that cannot have been stamped by a leader. */
+    /** Rejects a replicated batch that is malformed or has no offset and leader epoch. */
     static void fromLeader(BatchBytes batch) {
         RecordBatchHeader header = batch.header();
         checkShape(batch);
         if (header.leaderEpoch() < 0 || header.baseOffset() < 0) {
             throw corrupt("it has no offset or leader epoch");
         }
-        // Fewer there may be: what was compacted keeps its offsets.
+        // Fewer records than offsets are valid, because a compacted batch keeps its offset range.
         if (header.recordCount() - 1L > header.lastOffsetDelta()) {
             throw corrupt(
                     header.recordCount()
@@ -277,13 +281,13 @@ final class AppendChecks {
 
     private static void checkProducer(RecordBatchHeader header) {
         boolean idempotent = header.producerId() != RecordBatchHeader.NO_PRODUCER_ID;
-        boolean whole =
+        boolean consistent =
                 idempotent
                         ? header.producerId() >= 0
                                 && header.producerEpoch() >= 0
                                 && header.baseSequence() >= 0
                         : header.baseSequence() == RecordBatchHeader.NO_SEQUENCE;
-        if (!whole) {
+        if (!consistent) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,
                     "producer id "
@@ -306,13 +310,15 @@ final class AppendChecks {
         }
     }
 
-    /** Without a key a record could never be superseded; one nobody can read could not either. */
+    /**
+     * Rejects a batch with a keyless or unreadable record, which compaction could never supersede.
+     */
     private static void checkKeys(BatchBytes batch, LookPace pace, long nowMillis) {
-        int lacking =
+        int keylessIndex =
                 BatchLook.inPassing(
                         batch.toContiguous(), pace, nowMillis, AppendChecks::firstWithoutKey);
-        if (lacking >= 0) {
-            throw keyMissing(lacking);
+        if (keylessIndex >= 0) {
+            throw keyMissing(keylessIndex);
         }
     }
 
@@ -325,7 +331,7 @@ final class AppendChecks {
                         + " one");
     }
 
-    /** Its place among the records; -1: each has a key. */
+    /** Returns the index of the first record without a key, or -1 if all have one. */
     private static int firstWithoutKey(RecordReader records) {
         for (int i = 0; records.advance(); i++) {
             if (!records.hasKey()) {

@@ -15,25 +15,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is written down of all logs of a directory, and whether its last stop was clean. An entry
- * whose directory is gone stays until the partition is deleted by order: it is how a lost directory
- * is told from a new partition. Any thread, blocking.
+ * Owns a data directory's checkpoint file, which holds the recovery point of each log, and its
+ * clean-shutdown marker.
+ *
+ * <p>An entry stays until its partition is explicitly deleted, even if the partition's directory is
+ * missing. That is how a lost directory is distinguished from a new partition. Thread-safe; methods
+ * block.
  */
 final class CheckpointBook {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointBook.class);
 
-    /** A line of the file has no more, as good as always. */
+    /** An upper estimate for one line of the checkpoint file. */
     private static final int LINE_BYTES = 160;
 
     private final StoreLayout layout;
     private final LogFiles files;
     private final boolean cleanShutdown;
 
-    /** As last written or about to be. Guarded by this. */
+    /** The entries that were last written, or are about to be. Guarded by this. */
     private final Map<TopicIdPartition, PartitionCheckpoint> entries;
 
-    /** What is in the file. Guarded by this. */
+    /** The contents of the file. Guarded by this. */
     private Checkpoint written;
 
     private CheckpointBook(
@@ -46,9 +49,9 @@ final class CheckpointBook {
     }
 
     /**
-     * Reads what the last process left, and takes its clean marker away.
+     * Reads the previous process's checkpoint, and removes its clean-shutdown marker.
      *
-     * @param hasPartitions there is data that something should have been written down of
+     * @param hasPartitions whether the directory has data, so that a checkpoint should exist
      */
     static CheckpointBook open(StoreLayout layout, LogFiles files, boolean hasPartitions)
             throws IOException {
@@ -64,22 +67,22 @@ final class CheckpointBook {
         return new CheckpointBook(layout, files, clean, found.orElse(Checkpoint.empty()));
     }
 
-    /** Whether the last stop was in good order; true also for a directory never used. */
+    /** Whether the last shutdown was clean. Also true for a directory that was never used. */
     boolean cleanShutdown() {
         return cleanShutdown;
     }
 
-    /** What the last process wrote down of a partition. */
+    /** Returns the partition's latest checkpoint entry. */
     synchronized Optional<PartitionCheckpoint> find(TopicIdPartition partition) {
         return Optional.ofNullable(entries.get(partition));
     }
 
-    /** The partition is deleted by order; {@link #write} makes that durable. */
+    /** Removes the entry of a deleted partition. {@link #write} makes that durable. */
     synchronized void forget(TopicIdPartition partition) {
         entries.remove(partition);
     }
 
-    /** Writes down the recovery points of the open logs beside what is known of the others. */
+    /** Writes the current recovery points of the open logs, and keeps the entries of the others. */
     synchronized void write(Collection<ReplicaLog> open) throws IOException {
         for (ReplicaLog log : open) {
             entries.put(log.partition(), log.checkpoint());
@@ -91,12 +94,12 @@ final class CheckpointBook {
         }
     }
 
-    /** Of the file, as it will be written next, about. */
+    /** Estimates the size of the next checkpoint file. */
     synchronized long sizeBytes() {
         return LINE_BYTES * (1L + entries.size());
     }
 
-    /** Says that everything is on the disk and this process is done. */
+    /** Writes the clean-shutdown marker. The caller has synced every log. */
     synchronized void markClean() throws IOException {
         if (written.partitions().isEmpty()) {
             written.write(files, layout.checkpoint());

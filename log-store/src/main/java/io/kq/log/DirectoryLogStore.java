@@ -47,7 +47,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A data directory on a disk. What is in it and why: docs/internals/data-layout.md. */
+/**
+ * The logs of one data directory. It holds the directory's lock, recovers each log when it is
+ * opened, deletes logs, and owns the checkpoint and the services that the logs share. The files are
+ * described in docs/internals/data-layout.md.
+ *
+ * <p>Methods block and may be called on any thread, one call per partition at a time. The
+ * clean-shutdown marker is written only if every log was synced and the disk has not failed.
+ */
 final class DirectoryLogStore implements LogStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLogStore.class);
@@ -55,20 +62,20 @@ final class DirectoryLogStore implements LogStore {
     private final StoreLayout layout;
     private final DirectoryLock lock;
     private final StoreServices services;
-    private final CheckpointBook book;
+    private final CheckpointBook checkpoints;
     private final SpareSpace spare;
     private final PartitionRemoval removal;
     private final DamagedCopies damaged;
     private final StrayLogs strays;
     private final Set<TopicIdPartition> present = ConcurrentHashMap.newKeySet();
 
-    /** Logs that are open. */
+    /** The open logs. {@link #present} also has the partitions that are on disk but not open. */
     private final Map<TopicIdPartition, ReplicaLog> logs = new ConcurrentHashMap<>();
 
     private final IndexIds ids;
     private boolean closed;
 
-    /** What a store is made of besides its directory; tests put in their own. */
+    /** The store's dependencies, which tests replace. */
     record Parts(
             LogStoreConfig config,
             Clock clock,
@@ -84,16 +91,16 @@ final class DirectoryLogStore implements LogStore {
         this.lock = lock;
         parts.loops().background().submit(IndexStore::loadLibrary);
         parts.files().createDirectory(layout.partitions());
-        // What the last process put there and had no time to sync is built on from here.
+        // This process relies on directory entries that the previous one may not have synced.
         parts.files().syncDirectory(layout.root());
         this.removal = new PartitionRemoval(layout, parts.files());
         removal.finishAll();
         this.damaged = new DamagedCopies(layout);
         this.strays = new StrayLogs(layout);
         present.addAll(layout.listPartitions());
-        this.book = CheckpointBook.open(layout, parts.files(), !present.isEmpty());
+        this.checkpoints = CheckpointBook.open(layout, parts.files(), !present.isEmpty());
         this.spare = new SpareSpace(layout.root(), parts.files());
-        spare.keep(book.sizeBytes());
+        spare.keep(checkpoints.sizeBytes());
         Housekeeping housekeeping =
                 new Housekeeping(parts.loops(), parts.config(), this::writeCheckpoint);
         IndexStore index = IndexStore.open(layout.index(), parts.config().indexMemoryBytes());
@@ -116,7 +123,7 @@ final class DirectoryLogStore implements LogStore {
         }
     }
 
-    /** {@link LogStore#open} with its parts. */
+    /** Implements {@link LogStore#open} with the given dependencies. */
     static DirectoryLogStore open(Path directory, Parts parts) {
         try {
             Optional<DirectoryLock> lock = DirectoryLock.tryTake(directory);
@@ -134,11 +141,11 @@ final class DirectoryLogStore implements LogStore {
             }
         } catch (IOException e) {
             parts.loops().close();
-            throw cannot("open", directory, e);
+            throw storageError("open", directory, e);
         }
     }
 
-    private static RejectedException cannot(String action, Path path, IOException cause) {
+    private static RejectedException storageError(String action, Path path, IOException cause) {
         StorageFaultException fault = StorageFaultException.of(action, path, cause);
         return new RejectedException(
                 fault.diskFull() ? ErrorCode.DISK_FULL : ErrorCode.STORAGE_FAULT,
@@ -164,7 +171,7 @@ final class DirectoryLogStore implements LogStore {
             throw damage.get().refusal();
         }
         try {
-            boolean isNew = !Files.isDirectory(directory); // then there is nothing to read
+            boolean isNew = !Files.isDirectory(directory); // A new log needs no recovery.
             if (isNew) {
                 services.openFiles().files().createDirectory(directory);
             }
@@ -177,10 +184,12 @@ final class DirectoryLogStore implements LogStore {
                             services.openFiles(), directory, services.clock().epochMillis());
             RecoveredLog recovered =
                     isNew
-                            ? recovery.begin(book.find(partition), book.cleanShutdown())
-                            : recovery.recover(book.find(partition), book.cleanShutdown());
+                            ? recovery.begin(
+                                    checkpoints.find(partition), checkpoints.cleanShutdown())
+                            : recovery.recover(
+                                    checkpoints.find(partition), checkpoints.cleanShutdown());
             if (!recovered.report().clean()) {
-                settleEnd(directory, recovered, book.find(partition));
+                syncRecoveredEnd(directory, recovered, checkpoints.find(partition));
             }
             recovered.report().logTo(LOG, partition, topicName);
             ReplicaLog log =
@@ -198,8 +207,8 @@ final class DirectoryLogStore implements LogStore {
             present.add(partition);
             throw services.quarantine().enter(partition, directory, e.damage());
         } catch (IOException e) {
-            takeBack(partition, directory);
-            throw cannot("open", directory, e);
+            undoCreate(partition, directory);
+            throw storageError("open", directory, e);
         }
     }
 
@@ -207,15 +216,15 @@ final class DirectoryLogStore implements LogStore {
         try {
             removal.finish(partition).ifPresent(aside -> freeLater(aside, -1));
         } catch (IOException e) {
-            throw cannot("delete", layout.directoryOf(partition), e);
+            throw storageError("delete", layout.directoryOf(partition), e);
         }
     }
 
     /**
-     * Removes what a failed opening of a new log left, so that the log may be made in another
-     * directory; where that fails too, this one has to keep the partition.
+     * Removes the directory of a new log that failed to open, so that the log can be created in
+     * another data directory. If the removal fails too, the partition stays in this one.
      */
-    private void takeBack(TopicIdPartition partition, Path directory) {
+    private void undoCreate(TopicIdPartition partition, Path directory) {
         if (!present.contains(partition)) {
             DeletedDirectories.free(directory);
             if (Files.exists(directory)) {
@@ -225,15 +234,15 @@ final class DirectoryLogStore implements LogStore {
     }
 
     /**
-     * Somebody is told next where the log ends. A file may be gone, or what was cut off one, from
-     * the page cache only: the power could bring it back behind that end.
+     * Makes the recovered log end durable before it is reported. The previous process may have
+     * deleted or truncated a segment without syncing, and a power loss could bring that data back.
      */
-    private void settleEnd(
+    private void syncRecoveredEnd(
             Path directory, RecoveredLog recovered, Optional<PartitionCheckpoint> checkpoint)
             throws IOException {
         services.openFiles().files().syncDirectory(directory);
-        boolean mayBeCut = checkpoint.filter(PartitionCheckpoint::mayBeOfCut).isPresent();
-        if (mayBeCut && !recovered.segments().isEmpty()) {
+        boolean mayBeTruncated = checkpoint.filter(PartitionCheckpoint::mayBeOfCut).isPresent();
+        if (mayBeTruncated && !recovered.segments().isEmpty()) {
             recovered.segments().last().sync();
         }
     }
@@ -248,9 +257,9 @@ final class DirectoryLogStore implements LogStore {
 
     private PartitionProperties newProperties(
             TopicIdPartition partition, String topicName, Path directory) throws IOException {
-        PartitionProperties made = new PartitionProperties(partition, topicName, ids.newId());
-        made.write(services.openFiles().files(), directory);
-        return made;
+        PartitionProperties created = new PartitionProperties(partition, topicName, ids.newId());
+        created.write(services.openFiles().files(), directory);
+        return created;
     }
 
     @Override
@@ -286,23 +295,24 @@ final class DirectoryLogStore implements LogStore {
     private void remove(Set<TopicIdPartition> partitions, Function<TopicIdPartition, Path> target) {
         Map<TopicIdPartition, Integer> indexIds = new HashMap<>();
         partitions.forEach(partition -> indexIds.put(partition, abandon(partition)));
-        // Their rows go in the background, and would take a successor's along.
+        // Index rows are deleted in the background, which would also hit a new log with the same
+        // id.
         indexIds.values().forEach(ids::neverAgain);
         forget(partitions);
         Map<Path, Integer> renamed = new HashMap<>();
         RejectedException failure = null;
-        for (var gone : indexIds.entrySet()) {
+        for (var entry : indexIds.entrySet()) {
             try {
-                rename(gone.getKey(), target.apply(gone.getKey()))
-                        .ifPresent(given -> renamed.put(given, gone.getValue()));
+                rename(entry.getKey(), target.apply(entry.getKey()))
+                        .ifPresent(movedTo -> renamed.put(movedTo, entry.getValue()));
             } catch (IOException e) {
-                failure = cannot("delete", layout.directoryOf(gone.getKey()), e);
+                failure = storageError("delete", layout.directoryOf(entry.getKey()), e);
             }
         }
         try {
             DurableFile.syncDirectory(layout.partitions());
         } catch (IOException e) {
-            throw cannot("delete in", layout.partitions(), e);
+            throw storageError("delete in", layout.partitions(), e);
         }
         renamed.forEach(this::freeLater);
         if (failure != null) {
@@ -310,12 +320,12 @@ final class DirectoryLogStore implements LogStore {
         }
     }
 
-    /** Ends the log if it is open. Answers the id of its index, -1 if none is known. */
+    /** Closes the log without syncing, if it is open. Returns its index id, or -1 if unknown. */
     private int abandon(TopicIdPartition partition) {
         ReplicaLog log = logs.remove(partition);
         if (log != null) {
-            String why = "the log of " + partition + " was deleted";
-            log.abandon(new RejectedException(ErrorCode.PARTITION_NOT_FOUND, why));
+            String message = "the log of " + partition + " was deleted";
+            log.abandon(new RejectedException(ErrorCode.PARTITION_NOT_FOUND, message));
             return log.indexId();
         }
         try {
@@ -333,12 +343,13 @@ final class DirectoryLogStore implements LogStore {
     }
 
     /**
-     * Takes partitions out of the checkpoint before their directories go, so that a crash between
-     * finds a directory without an entry (which is read whole) and not an entry without a directory
-     * (which is a loss). On a full disk that cannot be written, and deleting is what helps then.
+     * Removes partitions from the checkpoint before their directories are deleted. A crash in
+     * between then leaves a directory without an entry, which is scanned in full, and not an entry
+     * without a directory, which means data loss. A failed write is only logged, because deletion
+     * must work on a full disk.
      */
     private void forget(Set<TopicIdPartition> partitions) {
-        partitions.forEach(book::forget);
+        partitions.forEach(checkpoints::forget);
         try {
             checkpointToFree();
         } catch (IOException e) {
@@ -361,7 +372,7 @@ final class DirectoryLogStore implements LogStore {
 
     @Override
     public boolean wasCleanShutdown() {
-        return book.cleanShutdown();
+        return checkpoints.cleanShutdown();
     }
 
     @Override
@@ -379,14 +390,14 @@ final class DirectoryLogStore implements LogStore {
         services.space().keepFree(reserve);
     }
 
-    /** What this directory is like now. */
+    /** Reports the directory's current health and usage. */
     DirectoryReport report() {
         return report(
                 logs.values().stream().mapToLong(ReplicaLog::segmentCount).sum(),
                 logs.values().stream().mapToLong(ReplicaLog::sizeBytes).sum());
     }
 
-    /** As cheap with many logs as with few: without what they use. */
+    /** Reports what placement needs. Omits segment counts and sizes, which visit every log. */
     DirectoryReport reportOfPlace() {
         return report(0, 0);
     }
@@ -408,14 +419,14 @@ final class DirectoryLogStore implements LogStore {
                 services.indexStore().isOpen());
     }
 
-    /** Whether the partition has a log here, opened or not. */
+    /** Whether the partition has a log here, open or not. */
     boolean has(TopicIdPartition partition) {
         return present.contains(partition);
     }
 
-    /** Whether this directory once held a log of the partition, and nobody ordered it to go. */
+    /** Whether the checkpoint lists the partition although its directory is missing. */
     boolean misses(TopicIdPartition partition) {
-        return !has(partition) && book.find(partition).isPresent();
+        return !has(partition) && checkpoints.find(partition).isPresent();
     }
 
     Path root() {
@@ -423,10 +434,13 @@ final class DirectoryLogStore implements LogStore {
     }
 
     private void checkpoint() throws IOException {
-        book.write(logs.values());
+        checkpoints.write(logs.values());
     }
 
-    /** The same before files go: on a full disk that is what gives space, and it needs some. */
+    /**
+     * Writes the checkpoint that must precede a deletion. On a full disk it deletes the spare file
+     * to make room, because otherwise no space could ever be freed.
+     */
     private void checkpointToFree() throws IOException {
         try {
             checkpoint();
@@ -447,7 +461,7 @@ final class DirectoryLogStore implements LogStore {
             services.disk().failed(StorageFaultException.of("write", layout.checkpoint(), e));
         }
         if (services.disk().current() == DiskHealth.WRITABLE) {
-            spare.keep(book.sizeBytes());
+            spare.keep(checkpoints.sizeBytes());
         }
     }
 
@@ -465,7 +479,7 @@ final class DirectoryLogStore implements LogStore {
         try {
             if (failure == null && services.disk().current() != DiskHealth.FAILED) {
                 checkpointToFree();
-                book.markClean();
+                checkpoints.markClean();
             } else {
                 LOG.warn("Stopped uncleanly directory={}", layout.root(), failure);
             }
@@ -476,7 +490,7 @@ final class DirectoryLogStore implements LogStore {
         }
     }
 
-    /** Null if all went well. */
+    /** Closes every log cleanly. Returns the last failure, or null if there was none. */
     private @Nullable Exception closeLogs() {
         Exception failure = null;
         for (ReplicaLog log : logs.values()) {

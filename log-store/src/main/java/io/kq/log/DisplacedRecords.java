@@ -63,7 +63,7 @@ public final class DisplacedRecords {
         }
     }
 
-    /** Intact batches may follow the damage, and this is their only copy. */
+    /** Keeps a damaged file, because it is the only copy of any intact batches after the damage. */
     private static void keepDamaged(Path file) throws IOException {
         Path kept = file.resolveSibling(file.getFileName() + ".damaged");
         FILES.rename(file, kept);
@@ -98,7 +98,10 @@ public final class DisplacedRecords {
         }
     }
 
-    /** Neither deleted since, nor in the log already: offset and leader epoch identify a batch. */
+    /**
+     * Whether a batch must be restored: it is neither below the log start nor already in the log.
+     * Offset and leader epoch identify a batch.
+     */
     private static boolean isMissing(RecordBatchHeader header, PartitionLog log) {
         EpochEnd epoch = log.endOffsetForEpoch(header.leaderEpoch());
         return header.nextOffset() > log.logStartOffset()
@@ -106,7 +109,9 @@ public final class DisplacedRecords {
                         && epoch.endOffset() >= header.nextOffset());
     }
 
-    /** Without its producer, whose sequence number would go backwards. */
+    /**
+     * Assigns the new offset and epoch, and clears the producer, whose sequence would go backwards.
+     */
     private static void restamp(ByteBuffer batch, long baseOffset, int leaderEpoch) {
         batch.putLong(RecordBatchHeader.BASE_OFFSET_POSITION, baseOffset)
                 .putInt(RecordBatchHeader.LEADER_EPOCH_POSITION, leaderEpoch)

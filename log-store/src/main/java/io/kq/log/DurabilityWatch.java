@@ -9,16 +9,19 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
-/** Who waits for which offset to be on the disk. Any thread; futures complete outside its lock. */
+/**
+ * Tracks a log's durable end offset, and the futures that wait for it to reach an offset.
+ * Thread-safe. Futures are completed outside the monitor, so their callbacks never run under it.
+ */
 final class DurabilityWatch {
 
     private record Waiter(long endOffset, CompletableFuture<Void> future) {}
 
-    /** By offset. Guarded by this. */
+    /** Ordered by offset. Guarded by this. */
     private final PriorityQueue<Waiter> waiters =
             new PriorityQueue<>(Comparator.comparingLong(Waiter::endOffset));
 
-    /** Everything below is on the disk. Guarded by this for writing. */
+    /** All records below this offset are synced. Written under this. */
     private volatile long durableEndOffset;
 
     DurabilityWatch(long durableEndOffset) {
@@ -29,7 +32,9 @@ final class DurabilityWatch {
         return durableEndOffset;
     }
 
-    /** A future for that offset; done already if it is reached. */
+    /**
+     * Returns a future that completes when {@code endOffset} is durable, which it may already be.
+     */
     synchronized CompletableFuture<Void> await(long endOffset) {
         if (endOffset <= durableEndOffset) {
             return CompletableFuture.completedFuture(null);
@@ -39,28 +44,29 @@ final class DurabilityWatch {
         return future;
     }
 
-    /** Everything below {@code endOffset} is on the disk now. */
+    /** Advances the durable end offset after an fsync, and completes the waiters that it covers. */
     void reached(long endOffset) {
-        List<CompletableFuture<Void>> served = new ArrayList<>();
+        List<CompletableFuture<Void>> completed = new ArrayList<>();
         synchronized (this) {
             durableEndOffset = Math.max(durableEndOffset, endOffset);
             Waiter next = waiters.peek();
             while (next != null && next.endOffset() <= durableEndOffset) {
-                served.add(waiters.remove().future());
+                completed.add(waiters.remove().future());
                 next = waiters.peek();
             }
         }
-        served.forEach(future -> future.complete(null));
+        completed.forEach(future -> future.complete(null));
     }
 
-    /** The log ends at {@code endOffset} now: what was waited for above will never come. */
-    void cut(long endOffset, RejectedException answer) {
-        List<CompletableFuture<Void>> gone = new ArrayList<>();
+    /** Lowers the durable end offset for a truncation, and fails the waiters above it. */
+    void cut(long endOffset, RejectedException error) {
+        List<CompletableFuture<Void>> failed = new ArrayList<>();
         synchronized (this) {
             durableEndOffset = Math.min(durableEndOffset, endOffset);
-            waiters.removeIf(waiter -> waiter.endOffset() > endOffset && gone.add(waiter.future()));
+            waiters.removeIf(
+                    waiter -> waiter.endOffset() > endOffset && failed.add(waiter.future()));
         }
-        gone.forEach(future -> future.completeExceptionally(answer));
+        failed.forEach(future -> future.completeExceptionally(error));
     }
 
     /**
@@ -85,8 +91,8 @@ final class DurabilityWatch {
         return othersRemain;
     }
 
-    /** Nothing more will become durable. */
-    void fail(RejectedException answer) {
-        cut(durableEndOffset, answer);
+    /** Fails all waiters, because nothing more will become durable. */
+    void fail(RejectedException error) {
+        cut(durableEndOffset, error);
     }
 }

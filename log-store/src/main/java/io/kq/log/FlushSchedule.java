@@ -14,7 +14,7 @@ final class FlushSchedule {
     /** The end offset of the last fsync that was started here, which may still be running. */
     private volatile long requestedEndOffset;
 
-    /** The delay of the timer that is set; {@link Long#MAX_VALUE}: there is none. */
+    /** The delay of the pending timer, or {@link Long#MAX_VALUE} if there is none. */
     private final AtomicLong timerMillis = new AtomicLong(Long.MAX_VALUE);
 
     FlushSchedule(LogContents contents, LogSyncer syncer, StoreServices services) {
@@ -23,7 +23,7 @@ final class FlushSchedule {
         this.services = services;
     }
 
-    /** Called after each append, under the log's lock. */
+    /** Called after each append, under the append lock. */
     void onAppended(LogConfig config) {
         FlushInterval interval = config.flushInterval();
         if (config.flush() == LogConfig.Flush.FSYNC || interval.equals(FlushInterval.NEVER)) {
@@ -40,7 +40,7 @@ final class FlushSchedule {
         }
     }
 
-    /** Offsets that were requested may be written again. */
+    /** Forgets the last requested fsync, because its offsets can be written again. */
     void onTruncated() {
         requestedEndOffset = 0;
     }

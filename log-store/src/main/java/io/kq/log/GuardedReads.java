@@ -19,8 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands around everything that looks into a log's files: data that are not what they were known to
- * be put the replica into quarantine, and the reader gets a refusal instead of bytes. Any thread.
+ * Wraps the operations that read a log's files, and turns their failures into errors for the
+ * caller.
+ *
+ * <p>Corruption quarantines the replica, unless the read overlapped a truncation or the log was
+ * closed: such a read can see invalid bytes in an intact log. A read whose segment was deleted
+ * concurrently is retried. Thread-safe.
  */
 final class GuardedReads {
 
@@ -31,18 +35,18 @@ final class GuardedReads {
     private final LogContents contents;
     private final Quarantine quarantine;
 
-    /** Ends appends with that answer. */
+    /** Makes the log reject further appends with the given error. */
     private final Consumer<RejectedException> onQuarantine;
 
-    /** Why there is nothing to read any more; null while open. */
-    private volatile @Nullable RejectedException ended;
+    /** The error for reads once the log is closed or deleted. Null while it is open. */
+    private volatile @Nullable RejectedException closedError;
 
-    /** Looks into files. */
+    /** An operation that reads the log's files. */
     interface Look<T> {
         /**
-         * Looks.
+         * Runs the operation.
          *
-         * @param damages for what is looked at later
+         * @param damages receives corruption that is found later, such as when a slice is verified
          */
         T into(DamageHandler damages) throws IOException;
     }
@@ -60,14 +64,14 @@ final class GuardedReads {
         this.onQuarantine = onQuarantine;
     }
 
-    /** What {@code look} finds. */
-    <T> T looking(Look<T> look) {
-        int cuts = contents.cutCount();
-        DamageHandler damages = damage -> damaged(damage, cuts);
+    /** Runs a read and returns its result. Failures are thrown as {@link RejectedException}. */
+    <T> T looking(Look<T> read) {
+        int truncationsNow = contents.cutCount();
+        DamageHandler damages = damage -> damaged(damage, truncationsNow);
         while (true) {
             SegmentList seen = contents.segments();
             try {
-                return look.into(damages);
+                return read.into(damages);
             } catch (DamagedLogException e) {
                 throw damages.onDamage(e.damage());
             } catch (IOException e) {
@@ -82,10 +86,12 @@ final class GuardedReads {
         }
     }
 
-    /** The file went by retention while it was looked for; a second look sees the new start. */
+    /**
+     * Whether retention or compaction deleted the file during the read, so that a retry can work.
+     */
     private boolean wasDeletedMeanwhile(IOException cause, SegmentList seen) {
         return cause instanceof NoSuchFileException missing
-                && ended == null
+                && closedError == null
                 && !contents.segments().equals(seen)
                 && !isPartOfLog(Path.of(missing.getFile()));
     }
@@ -94,32 +100,35 @@ final class GuardedReads {
         return contents.segments().all().stream().anyMatch(s -> s.path().equals(file));
     }
 
-    /** The same for damage that somebody met who holds off cuts. */
+    /** Reports corruption for a caller that excludes truncation while it reads. */
     RejectedException damaged(Damage damage) {
         return damaged(damage, contents.cutCount());
     }
 
-    /** What was read beside a cut, or after the end, proves nothing. */
-    RejectedException damaged(Damage damage, int cutsBefore) {
-        RejectedException why = ended;
-        if (why != null) {
-            return why;
+    /**
+     * Quarantines the replica and returns the error, unless the log was closed, or was truncated
+     * since its truncation counter was {@code truncationsAtStart}.
+     */
+    RejectedException damaged(Damage damage, int truncationsAtStart) {
+        RejectedException closed = closedError;
+        if (closed != null) {
+            return closed;
         }
-        if (contents.cutCount() != cutsBefore || contents.isBeingCut()) {
+        if (contents.cutCount() != truncationsAtStart || contents.isBeingCut()) {
             return new RejectedException(
                     ErrorCode.STORAGE_FAULT,
                     "the log of " + partition + " was truncated while it was read");
         }
-        RejectedException refusal = quarantine.enter(partition, directory, damage);
-        onQuarantine.accept(refusal);
-        return refusal;
+        RejectedException rejection = quarantine.enter(partition, directory, damage);
+        onQuarantine.accept(rejection);
+        return rejection;
     }
 
     private RejectedException failed(IOException cause, DamageHandler damages) {
         if (cause instanceof NoSuchFileException missing) {
-            RejectedException why = ended;
-            if (why != null) {
-                return why;
+            RejectedException closed = closedError;
+            if (closed != null) {
+                return closed;
             }
             Path file = Path.of(missing.getFile());
             if (isPartOfLog(file)) {
@@ -132,8 +141,8 @@ final class GuardedReads {
                 StorageFaultException.of("read in", directory, cause).getMessage());
     }
 
-    /** Nothing is read any more. */
-    void end(RejectedException answer) {
-        ended = answer;
+    /** Records that the log is closed or deleted, so that failing reads report this error. */
+    void end(RejectedException reason) {
+        closedError = reason;
     }
 }

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code history} in a log's directory: a line with the two epochs of its mark, and
- * another while its start is inferred.
+ * Stores a log's {@link HistoryMark} in the file {@code history} of its directory. The first line
+ * has the mark's two leader epochs. A second line is present while the log start offset is
+ * inferred. Thread-safe.
  */
 final class HistoryFile implements LogHistory {
 
@@ -24,10 +25,10 @@ final class HistoryFile implements LogHistory {
     private final StoreServices services;
     private final LogSyncer syncer;
 
-    /** Written while the syncer is held. */
+    /** Written under the sync lock. */
     private volatile HistoryMark mark;
 
-    /** What the last save failed to write, or null. Written while the syncer is held. */
+    /** What the last save failed to write, or null. Written under the sync lock. */
     private volatile @Nullable HistoryMark unsaved;
 
     /** Blocking: reads the file, and writes it if the log's start has just been inferred. */
@@ -41,7 +42,10 @@ final class HistoryFile implements LogHistory {
         }
     }
 
-    /** The next checkpoint has the inferred start, and would make it look like a deletion. */
+    /**
+     * Saves that the log start is inferred. The next checkpoint will contain that start, which
+     * would otherwise look like the result of a deletion.
+     */
     private void noteInferredStart() {
         LOG.warn(
                 "No checkpoint has the log start, so it was taken from the oldest segment"
@@ -60,7 +64,9 @@ final class HistoryFile implements LogHistory {
         return new ChecksummedFile(directory.resolve("history"), "kq-log-history 1");
     }
 
-    /** A mark is a lower bound, so a log without one only proves less. */
+    /**
+     * Reads the mark. It is only a lower bound, so a missing or corrupt file can safely be ignored.
+     */
     private static HistoryMark read(ChecksummedFile file) {
         try {
             List<String> lines = file.read();
@@ -97,9 +103,9 @@ final class HistoryFile implements LogHistory {
 
     @Override
     public void retryFailedSave() {
-        HistoryMark owed = unsaved;
-        if (owed != null) {
-            save(owed);
+        HistoryMark pending = unsaved;
+        if (pending != null) {
+            save(pending);
         }
     }
 

@@ -12,21 +12,23 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * The work of a directory that nobody waits for, and the fsyncs that somebody does. The flushers
- * serve {@code flush=fsync} and must not stand behind the background loop, which writes the index,
- * syncs sealed segments and frees files. Timers run only while there is something to do, so idle
- * partitions cost nothing. Any thread.
+ * Schedules the background work of one data directory, and assigns each log a flusher thread.
+ *
+ * <p>The background thread writes the index, runs the periodic syncs, syncs rolled segments and
+ * deletes files. The fsyncs that requests wait for ({@code flush=fsync}) run on the flushers, so
+ * that they never queue behind that work. Timers are set only while work is pending, so idle
+ * partitions cost nothing. Thread-safe.
  */
 final class Housekeeping {
 
     /**
-     * The threads of a store.
+     * The threads of one data directory.
      *
-     * @param flushers sync for those who wait, each for its share of the logs
-     * @param background everything nobody waits for
+     * @param flushers run the fsyncs that requests wait for; each log uses one of them
+     * @param background runs all other work
      */
     record Loops(List<EventLoop> flushers, EventLoop background) {
-        /** A sync is several requests, one after the other; a disk serves those of many at once. */
+        /** One sync issues its disk requests in sequence, but a disk can serve several at once. */
         private static final int FLUSHERS = 4;
 
         static Loops start(FaultHandler faults) {
@@ -53,20 +55,20 @@ final class Housekeeping {
     /** Logs with batches that are not in the index yet. Guarded by this. */
     private final Set<ReplicaLog> toIndex = new LinkedHashSet<>();
 
-    /** Logs with bytes that are not on the disk yet. Guarded by this. */
+    /** Logs with unsynced bytes. Guarded by this. */
     private final Set<ReplicaLog> toSync = new LinkedHashSet<>();
 
     /** Run after each round of syncs. */
     private final Runnable afterSyncs;
 
-    /** What the directory had taken in when it was last looked at. */
-    private volatile long takenBytes;
+    /** The directory's appended-bytes counter, as last reported. */
+    private volatile long appendedBytes;
 
-    /** The same when the last round of syncs began. */
-    private volatile long takenBytesAtRound;
+    /** That counter when the last round of syncs began. */
+    private volatile long appendedBytesAtRound;
 
-    /** A round comes before its time. */
-    private final AtomicBoolean roundIsEarly = new AtomicBoolean();
+    /** Whether a round of syncs has been queued ahead of its timer. */
+    private final AtomicBoolean earlyRoundQueued = new AtomicBoolean();
 
     Housekeeping(Loops loops, LogStoreConfig config, Runnable afterSyncs) {
         this.loops = loops;
@@ -75,7 +77,7 @@ final class Housekeeping {
         this.afterSyncs = afterSyncs;
     }
 
-    /** The log's index wants to be drained, soon. */
+    /** Schedules writing the log's new index entries to RocksDB. */
     void indexSoon(ReplicaLog log) {
         synchronized (this) {
             if (!toIndex.add(log) || toIndex.size() > 1) {
@@ -85,7 +87,7 @@ final class Housekeeping {
         loops.background().schedule(INDEX_DELAY, this::indexAll);
     }
 
-    /** The log has bytes to sync at the next round. */
+    /** Adds the log to the next round of syncs. */
     void syncSoon(ReplicaLog log) {
         synchronized (this) {
             if (!toSync.add(log) || toSync.size() > 1) {
@@ -96,29 +98,30 @@ final class Housekeeping {
     }
 
     /**
-     * The directory has taken in so many bytes by now. If they are many since the last round of
-     * syncs, the next one comes at once: a start after a crash would have to read them all.
+     * Reports the total bytes appended to the directory. If too many have accumulated since the
+     * last round of syncs, the next round starts at once, because crash recovery would have to read
+     * them all.
      */
     void taken(long bytes) {
-        takenBytes = bytes;
-        if (bytes - takenBytesAtRound > unsyncedBytesMax
-                && roundIsEarly.compareAndSet(false, true)) {
+        appendedBytes = bytes;
+        if (bytes - appendedBytesAtRound > unsyncedBytesMax
+                && earlyRoundQueued.compareAndSet(false, true)) {
             loops.background().submit(this::syncAll);
         }
     }
 
-    /** Where a log that is being opened is to sync for those who wait. */
+    /** Returns the flusher for a log that is being opened, in round-robin order. */
     EventLoop nextFlusher() {
         List<EventLoop> flushers = loops.flushers();
         return flushers.get(Math.floorMod(openedLogs.getAndIncrement(), flushers.size()));
     }
 
-    /** Runs {@code task} when the other work allows. */
+    /** Queues {@code task} on the background thread. */
     void later(Runnable task) {
         loops.background().submit(task);
     }
 
-    /** Runs {@code task} in a while. */
+    /** Runs {@code task} on the background thread after a delay. */
     void later(Duration delay, Runnable task) {
         loops.background().schedule(delay, task);
     }
@@ -128,8 +131,8 @@ final class Housekeeping {
     }
 
     private void syncAll() {
-        takenBytesAtRound = takenBytes;
-        roundIsEarly.set(false);
+        appendedBytesAtRound = appendedBytes;
+        earlyRoundQueued.set(false);
         taken(toSync).forEach(ReplicaLog::syncInBackground);
         afterSyncs.run();
     }
@@ -140,7 +143,7 @@ final class Housekeeping {
         return logs;
     }
 
-    /** Ends the loops; what they have not begun is dropped. */
+    /** Stops the threads. Tasks that have not started are dropped. */
     void close() {
         loops.close();
     }

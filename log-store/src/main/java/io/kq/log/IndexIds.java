@@ -15,11 +15,11 @@ final class IndexIds {
     private final IndexStore index;
     private final Set<TopicIdPartition> present;
 
-    /** For the next new partition, or larger. Guarded by this. */
+    /** The next id to assign. A lower bound until existing ids are loaded. Guarded by this. */
     private int next;
 
-    /** All ids that are in use or were have been looked up. Guarded by this. */
-    private boolean known;
+    /** Whether the ids of existing partitions and index rows have been loaded. Guarded by this. */
+    private boolean loaded;
 
     /**
      * @param present a live view of the directory's partitions
@@ -30,21 +30,23 @@ final class IndexIds {
         this.present = present;
     }
 
-    /** Larger than any that a partition has here or rows stand under. */
+    /** Returns an id above that of every partition in the directory and of every index row. */
     synchronized int newId() throws IOException {
-        if (!known) {
+        if (!loaded) {
             neverAgain(Math.max(index.largestId(), largestId()));
-            known = true;
+            loaded = true;
         }
         return next++;
     }
 
-    /** No new partition gets that id. */
+    /** Ensures that no new partition gets this id. */
     synchronized void neverAgain(int indexId) {
         next = Math.max(next, indexId + 1);
     }
 
-    /** Reads a file for each partition: at the first new one, so that no start waits for it. */
+    /**
+     * Reads one file per partition. It runs for the first new partition, so startup does not wait.
+     */
     private int largestId() throws IOException {
         int largest = -1;
         for (TopicIdPartition partition : present) {
@@ -53,7 +55,7 @@ final class IndexIds {
         return largest;
     }
 
-    /** -1 if the partition has none. */
+    /** Returns the partition's index id, or -1 if it has none. */
     int of(TopicIdPartition partition) throws IOException {
         Path directory = layout.directoryOf(partition);
         return PartitionProperties.read(directory).map(PartitionProperties::indexId).orElse(-1);

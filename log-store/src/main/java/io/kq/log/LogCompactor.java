@@ -33,8 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts a log. A pass reads and writes with nothing held; only to put a new segment in place of
- * old ones are syncs held off, and appends for the moment of an assignment. One pass at a time.
+ * Runs compaction passes over one log, and swaps the rewritten segments in. It runs on the caller's
+ * thread, one pass at a time.
+ *
+ * <p>A pass reads and writes without holding the log's locks. A swap holds the sync lock, and takes
+ * the append lock only to publish the new segment list. A pass swaps nothing once the log has been
+ * truncated or closed.
  */
 final class LogCompactor {
 
@@ -50,7 +54,7 @@ final class LogCompactor {
     private final ReplicaLog.Checkpointing checkpointing;
     private final Supplier<LogConfig> config;
 
-    /** Replaced by each pass that completes. */
+    /** When the log's tombstones expire. Replaced by each pass that completes. */
     private volatile TombstoneSchedule tombstones = TombstoneSchedule.UNKNOWN;
 
     LogCompactor(
@@ -72,9 +76,9 @@ final class LogCompactor {
         this.config = config;
     }
 
-    /** {@link PartitionLog#dirtyRange} */
+    /** Implements {@link PartitionLog#dirtyRange}. */
     Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis) {
-        // Closing the active segment syncs the log, so all of it counts as durable then.
+        // Rolling the active segment syncs the log, so the durable end offset is no limit then.
         return isActiveTooOld(policy, nowMillis)
                 ? choice.dirtyRange(
                         policy,
@@ -103,8 +107,8 @@ final class LogCompactor {
                 : policy.closesActive(active.startedMillis(), nowMillis);
     }
 
-    /** Seals the active segment if the pass that is due includes it. */
-    private void closeActive(CompactionPolicy policy, long upperBound, long nowMillis) {
+    /** Rolls the active segment if the pass that is due includes it. */
+    private void rollActiveIfDue(CompactionPolicy policy, long upperBound, long nowMillis) {
         long end = contents.tail().endOffset();
         if (!isActiveTooOld(policy, nowMillis)
                 || dirtyRange(policy, upperBound, nowMillis)
@@ -115,7 +119,7 @@ final class LogCompactor {
         try {
             syncer.exclusively(
                     () -> {
-                        // Retention may have sealed it meanwhile.
+                        // Retention may have rolled it meanwhile.
                         Optional<LogWriter.Roll> roll =
                                 isActiveTooOld(policy, nowMillis)
                                         ? writer.rollAt(end, nowMillis)
@@ -129,17 +133,18 @@ final class LogCompactor {
         }
     }
 
-    /** {@link PartitionLog#compact} */
+    /** Implements {@link PartitionLog#compact}. */
     synchronized Optional<CompactionReport> compact(
             CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis)
             throws IOException {
-        int cuts = contents.cutCount();
-        closeActive(policy, upperBound, nowMillis);
+        int truncationsAtStart = contents.cutCount();
+        rollActiveIfDue(policy, upperBound, nowMillis);
         Optional<DirtyRange> range = sealedRange(policy, upperBound, nowMillis);
         if (range.isEmpty()) {
             return Optional.empty();
         }
-        CompactionPass pass = new CompactionPass(new Passed(cuts), policy, means, nowMillis);
+        CompactionPass pass =
+                new CompactionPass(new PassView(truncationsAtStart), policy, means, nowMillis);
         CompactionReport report;
         try {
             report = pass.run(range.get());
@@ -150,7 +155,7 @@ final class LogCompactor {
         if (report.toOffset() > report.fromOffset()) {
             syncer.exclusively(
                     () -> {
-                        if (contents.cutCount() == cuts) {
+                        if (contents.cutCount() == truncationsAtStart) {
                             contents.compactedTo(report.toOffset());
                         }
                     });
@@ -169,7 +174,9 @@ final class LogCompactor {
         return Optional.of(report);
     }
 
-    /** Where the group stands in the log, -1 if it is not wholly there any more. */
+    /**
+     * Returns the index of the group's first segment, or -1 unless all are still sealed in the log.
+     */
     private int indexOf(List<Segment> group) {
         SegmentList segments = contents.segments();
         int at = Collections.indexOfSubList(segments.all(), group);
@@ -177,11 +184,14 @@ final class LogCompactor {
     }
 
     /**
-     * In an order in which a crash anywhere leaves what the next opening can finish; step by step
-     * in docs/internals/log-store.md. From the renaming on, what fails leaves files that must be
-     * sorted out before anything else changes: the directory takes no more writes.
+     * Replaces segments by their compacted version, under the sync lock. The steps are ordered so
+     * that recovery can finish the swap after a crash at any point (see
+     * docs/internals/log-store.md). A failure after the rename to the swap name leaves files that
+     * only recovery can sort out, so it fails the data directory.
+     *
+     * @return false if the old segments are no longer all in the log
      */
-    private boolean exchange(Replacement replacement, List<Segment> replaced, Segment compacted)
+    private boolean swapSegments(Replacement replacement, List<Segment> replaced, Segment compacted)
             throws IOException {
         int at = indexOf(replaced);
         if (at < 0) {
@@ -209,7 +219,9 @@ final class LogCompactor {
         return true;
     }
 
-    /** With an outdated size, the start after a crash would read all sealed segments. */
+    /**
+     * Checkpoints the new size. With a stale one, crash recovery would scan all sealed segments.
+     */
     private void recordSealedSize() {
         try {
             checkpointing.write();
@@ -232,13 +244,13 @@ final class LogCompactor {
                 to);
     }
 
-    /** The log as the pass sees it that began after so many cuts. */
-    private final class Passed implements CompactedLog {
+    /** A pass's view of the log. It stays current until the log is truncated or closed. */
+    private final class PassView implements CompactedLog {
 
-        private final int cuts;
+        private final int truncationsAtStart;
 
-        Passed(int cuts) {
-            this.cuts = cuts;
+        PassView(int truncationsAtStart) {
+            this.truncationsAtStart = truncationsAtStart;
         }
 
         @Override
@@ -290,7 +302,7 @@ final class LogCompactor {
 
         @Override
         public boolean isCurrent() {
-            return contents.cutCount() == cuts && writer.isOpen();
+            return contents.cutCount() == truncationsAtStart && writer.isOpen();
         }
 
         @Override
@@ -313,7 +325,10 @@ final class LogCompactor {
             boolean[] done = {false};
             try {
                 syncer.exclusively(
-                        () -> done[0] = isCurrent() && exchange(replacement, replaced, compacted));
+                        () ->
+                                done[0] =
+                                        isCurrent()
+                                                && swapSegments(replacement, replaced, compacted));
                 if (done[0]) {
                     writer.indexReplaced(
                             new ReplacedRange(compacted.baseOffset(), replacement.endOffset()));

@@ -6,20 +6,20 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Settings of one partition's log, from its topic's configs over the cluster's defaults.
+ * The settings of one partition's log: its topic's configs, or else the cluster's defaults.
  *
- * @param segmentBytes a segment is rolled before it would grow over this
- * @param segmentAge a segment is rolled when its first record is older
- * @param messageBytesMax largest batch
- * @param flush what an acknowledged write has survived
- * @param timestampType whose time the records carry
- * @param compacted every record needs a key
- * @param compression what batches are stored in; empty: the producer's
- * @param timestampBounds of records with a create time
- * @param flushInterval of fsyncs that no acknowledgement waits for
- * @param recordBytesMax largest record of a compressed batch, when decompressed
- * @param mirror present if the topic is or was the copy of another cluster's
- * @param agesByTimestamp record timestamps count towards a segment's age, as in Kafka
+ * @param segmentBytes a segment is rolled before it would exceed this size
+ * @param segmentAge a segment is rolled when its first record is older than this
+ * @param messageBytesMax the size of the largest batch
+ * @param flush how durable a write is when it is acknowledged
+ * @param timestampType whether records carry the producer's time or the broker's
+ * @param compacted whether the topic is compacted, so that every record needs a key
+ * @param compression the compression of stored batches; empty keeps the producer's
+ * @param timestampBounds the limits on a record's create time
+ * @param flushInterval when to run fsyncs that no acknowledgement waits for
+ * @param recordBytesMax the largest decompressed size of a record in a compressed batch
+ * @param mirror present if the topic is or was mirrored from another cluster
+ * @param agesByTimestamp whether record timestamps count towards a segment's age, as in Kafka
  */
 public record LogConfig(
         int segmentBytes,
@@ -35,7 +35,7 @@ public record LogConfig(
         Optional<MirroredTopic> mirror,
         boolean agesByTimestamp) {
 
-    /** Ages by arrival, with Kafka's defaults for the remaining settings. */
+    /** Creates a config whose segments age by append time, with Kafka's defaults for the rest. */
     public LogConfig(
             int segmentBytes,
             Duration segmentAge,
@@ -58,15 +58,15 @@ public record LogConfig(
                 /* agesByTimestamp= */ false);
     }
 
-    /** What an acknowledged write has survived. */
+    /** How durable a write is when it is acknowledged. */
     public enum Flush {
-        /** The process: it is in the page cache. */
+        /** It is in the page cache, and survives a process crash. */
         OS,
-        /** The machine: it is on the disk. */
+        /** It is on disk, and survives a power loss. */
         FSYNC
     }
 
-    /** Whose time the records carry. */
+    /** Whether records carry the producer's time or the broker's. */
     public enum TimestampType {
         CREATE_TIME,
         LOG_APPEND_TIME

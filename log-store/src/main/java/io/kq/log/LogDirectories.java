@@ -25,13 +25,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Several data directories as one store: each is a store of its own with its own lock, index,
- * checkpoint and threads; this one knows which partition is where.
+ * Combines several data directories into one store (JBOD). Each directory is a {@link
+ * DirectoryLogStore} with its own lock, index, checkpoint and threads. This class routes calls to a
+ * partition's directory, and places new partitions. Thread-safe.
  *
- * <p>Why is a partition not made anew while a directory is offline? Its log may be in there. An
- * empty one in its place would look like a replica that has everything, and could become leader:
- * what was acknowledged would be gone from all replicas. So it waits until the directory is back or
- * was taken out of the settings. The exceptions are the logs that cannot be in there: those of new
+ * <p>While a directory is offline, a missing log is not recreated, because it may be in that
+ * directory. An empty replacement would look like a complete replica and could become leader, and
+ * all replicas would then lose acknowledged records. The partition waits until the directory is
+ * back or is removed from the configuration. Logs that cannot be in it are exempt: those of new
  * partitions, and those that this process has deleted from another directory.
  */
 final class LogDirectories implements LogStore {
@@ -43,8 +44,8 @@ final class LogDirectories implements LogStore {
     private final Map<Path, String> offline;
 
     /**
-     * Which directory a new partition goes to, until its log is there. Guarded by this. Invariant:
-     * at most one directory per partition.
+     * The directory chosen for each new partition whose log is still being created. Guarded by
+     * this.
      */
     private final Map<TopicIdPartition, Path> placed = new HashMap<>();
 
@@ -61,11 +62,14 @@ final class LogDirectories implements LogStore {
         this.offline = offline;
     }
 
-    /** {@link LogStore#open(List, Map, LogStoreConfig, io.kq.runtime.Clock, FaultHandler)} */
+    /**
+     * Implements {@link LogStore#open(List, Map, LogStoreConfig, io.kq.runtime.Clock,
+     * FaultHandler)}.
+     */
     static LogDirectories open(
             List<Path> directories,
             Map<Path, String> unusable,
-            Function<Path, DirectoryLogStore> opening) {
+            Function<Path, DirectoryLogStore> opener) {
         Map<Path, DirectoryLogStore> stores = new LinkedHashMap<>();
         Map<Path, String> offline = new LinkedHashMap<>(unusable);
         for (Path directory : directories) {
@@ -73,7 +77,7 @@ final class LogDirectories implements LogStore {
                 continue;
             }
             try {
-                stores.put(directory, opening.apply(directory));
+                stores.put(directory, opener.apply(directory));
             } catch (RejectedException e) {
                 if (stores.isEmpty() || e.code() == ErrorCode.NOT_READY) {
                     stores.values().forEach(DirectoryLogStore::close);
@@ -83,11 +87,11 @@ final class LogDirectories implements LogStore {
             }
         }
         LogDirectories opened = new LogDirectories(List.copyOf(directories), stores, offline);
-        opened.tellWhatIsWrong();
+        opened.logProblems();
         return opened;
     }
 
-    private void tellWhatIsWrong() {
+    private void logProblems() {
         offline.forEach(
                 (directory, reason) ->
                         LOG.error(
@@ -102,7 +106,7 @@ final class LogDirectories implements LogStore {
         copies.forEach(
                 (partition, count) -> {
                     if (count > 1) {
-                        LOG.error("Cannot serve partition reason={}", inSeveral(partition));
+                        LOG.error("Cannot serve partition reason={}", duplicateMessage(partition));
                     }
                 });
     }
@@ -129,18 +133,18 @@ final class LogDirectories implements LogStore {
         try {
             return store.open(partition, topicName, config);
         } finally {
-            forgetPlace(partition);
+            clearPlacement(partition);
         }
     }
 
-    /** Where its log is, or will be. */
+    /** Returns the directory that has the partition's log, or chooses one for a new log. */
     private synchronized DirectoryLogStore storeFor(TopicIdPartition partition) {
-        List<DirectoryLogStore> having = having(partition);
-        if (having.size() == 1) {
-            return having.get(0);
+        List<DirectoryLogStore> candidates = candidates(partition);
+        if (candidates.size() == 1) {
+            return candidates.get(0);
         }
-        if (having.size() > 1) {
-            throw new RejectedException(ErrorCode.STORAGE_FAULT, inSeveral(partition));
+        if (candidates.size() > 1) {
+            throw new RejectedException(ErrorCode.STORAGE_FAULT, duplicateMessage(partition));
         }
         if (mayBeOffline(partition)) {
             Map.Entry<Path, String> missing = offline.entrySet().iterator().next();
@@ -160,7 +164,7 @@ final class LogDirectories implements LogStore {
 
     @Override
     public synchronized void setPreexisting(Predicate<TopicIdPartition> partitions) {
-        // It may hold on to much memory, so it is kept only where it is needed.
+        // The predicate may retain much memory, so it is kept only if it is needed.
         if (!offline.isEmpty()) {
             preexisting = partitions;
         }
@@ -178,25 +182,25 @@ final class LogDirectories implements LogStore {
 
     private Path place() {
         List<DirectoryReport> reports =
-                stores.values().stream().map(this::withThoseComing).toList();
+                stores.values().stream().map(this::reportWithPending).toList();
         return Placement.choose(reports)
                 .map(index -> reports.get(index).directory())
-                .orElseThrow(() -> noPlace(reports));
+                .orElseThrow(() -> noUsableDirectory(reports));
     }
 
-    /** Its report, with the partitions that were placed there and have no log yet counted too. */
-    private DirectoryReport withThoseComing(DirectoryLogStore store) {
+    /** Returns the directory's report, counting also the logs that are being created in it. */
+    private DirectoryReport reportWithPending(DirectoryLogStore store) {
         while (true) {
-            long coming = coming(store);
+            long pendingCount = pendingCount(store);
             DirectoryReport report = store.reportOfPlace();
-            // One whose log came in between would be counted twice: count again.
-            if (coming == coming(store)) {
-                return report.withPartitions(report.partitionCount() + (int) coming);
+            // A log that was created in between would be counted twice, so retry.
+            if (pendingCount == pendingCount(store)) {
+                return report.withPartitions(report.partitionCount() + (int) pendingCount);
             }
         }
     }
 
-    private long coming(DirectoryLogStore store) {
+    private long pendingCount(DirectoryLogStore store) {
         return placed.entrySet().stream()
                 .filter(
                         place ->
@@ -204,7 +208,7 @@ final class LogDirectories implements LogStore {
                 .count();
     }
 
-    private static RejectedException noPlace(List<DirectoryReport> reports) {
+    private static RejectedException noUsableDirectory(List<DirectoryReport> reports) {
         boolean full = reports.stream().anyMatch(r -> r.health() == DiskHealth.DISK_FULL);
         String problems =
                 reports.stream().map(DirectoryReport::problem).collect(Collectors.joining("; "));
@@ -221,33 +225,33 @@ final class LogDirectories implements LogStore {
         return store;
     }
 
-    private synchronized void forgetPlace(TopicIdPartition partition) {
+    private synchronized void clearPlacement(TopicIdPartition partition) {
         placed.remove(partition);
     }
 
     /**
-     * The directories that have its log; if there is none, those that miss it: they know what was
-     * in it, and refuse to begin with nothing.
+     * Returns the directories that have the partition's log. If none has, returns those whose
+     * checkpoint still lists it: they know what the log held, and refuse to recreate it empty.
      */
-    private List<DirectoryLogStore> having(TopicIdPartition partition) {
-        List<DirectoryLogStore> having =
+    private List<DirectoryLogStore> candidates(TopicIdPartition partition) {
+        List<DirectoryLogStore> candidates =
                 stores.values().stream().filter(store -> store.has(partition)).toList();
-        return having.isEmpty()
+        return candidates.isEmpty()
                 ? stores.values().stream().filter(store -> store.misses(partition)).toList()
-                : having;
+                : candidates;
     }
 
-    private String inSeveral(TopicIdPartition partition) {
+    private String duplicateMessage(TopicIdPartition partition) {
         return "the log of "
                 + partition
                 + " is in several data directories: "
-                + having(partition).stream()
+                + candidates(partition).stream()
                         .map(store -> store.root().toString())
                         .collect(Collectors.joining(", "))
                 + "; nothing was changed, move all but one of them away and restart the node";
     }
 
-    /** In all directories that have it: the topic is gone, so no copy is of use. */
+    /** Deletes every copy in every directory, because the topic no longer exists. */
     @Override
     public void delete(Set<TopicIdPartition> partitions) {
         remove(partitions, DirectoryLogStore::delete);
@@ -278,7 +282,7 @@ final class LogDirectories implements LogStore {
             BiConsumer<DirectoryLogStore, Set<TopicIdPartition>> removal) {
         Map<DirectoryLogStore, Set<TopicIdPartition>> byStore = new HashMap<>();
         for (TopicIdPartition partition : partitions) {
-            for (DirectoryLogStore store : having(partition)) {
+            for (DirectoryLogStore store : candidates(partition)) {
                 byStore.computeIfAbsent(store, s -> new HashSet<>()).add(partition);
                 if (store.has(partition)) {
                     noteDeleted(partition);
@@ -286,9 +290,9 @@ final class LogDirectories implements LogStore {
             }
         }
         RejectedException failure = null;
-        for (var share : byStore.entrySet()) {
+        for (var entry : byStore.entrySet()) {
             try {
-                removal.accept(share.getKey(), share.getValue());
+                removal.accept(entry.getKey(), entry.getValue());
             } catch (RejectedException e) {
                 failure = e;
             }

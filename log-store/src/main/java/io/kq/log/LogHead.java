@@ -19,10 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The start of a log at which it shrinks. In this order, so that a crash anywhere leaves what the
- * next opening can finish: the recovery point moves on to the log's end; the new start is written
- * down durably; it is published to readers; the files go, oldest first. One change at a time, with
- * syncs held off and appends going on. Any thread, blocking.
+ * Advances a log's start offset and deletes the segments below it, for retention and {@code
+ * deleteRecords}. It also restarts an empty log at a later offset.
+ *
+ * <p>A deletion syncs the log, checkpoints the new start offset, publishes it to readers, and then
+ * deletes the files, oldest first. In that order, recovery can finish it after a crash at any
+ * point. Methods block and may run on any thread. They hold the sync lock, so one change runs at a
+ * time, while appends continue.
  */
 final class LogHead {
 
@@ -53,13 +56,16 @@ final class LogHead {
         this.checkpointing = checkpointing;
     }
 
-    /** {@link PartitionLog#retain} */
+    /** Implements {@link PartitionLog#retain}. */
     long retain(RetentionPolicy policy, long upperBound, long nowMillis) {
         exclusively(() -> deleteOldest(policy, upperBound, nowMillis));
         return contents.logStartOffset();
     }
 
-    /** {@link PartitionLog#beginAt}, and {@link LogTiering#beginAt} if the producers are known. */
+    /**
+     * Implements {@link PartitionLog#beginAt}, and {@link LogTiering#beginAt} if there is a
+     * producer snapshot.
+     */
     void beginAt(long startOffset, Optional<ProducerSnapshot> producers) {
         ProducerTable table =
                 ProducerTable.from(producers.orElse(ProducerSnapshot.unknownAt(startOffset)));
@@ -67,13 +73,15 @@ final class LogHead {
             syncer.exclusively(
                     () ->
                             writer.beginAt(
-                                    startOffset, table, () -> writeBegin(startOffset, producers)));
+                                    startOffset,
+                                    table,
+                                    () -> checkpointNewStart(startOffset, producers)));
         } catch (IOException e) {
             throw services.disk().failed(StorageFaultException.of("begin", directory, e));
         }
     }
 
-    private void writeBegin(long startOffset, Optional<ProducerSnapshot> producers)
+    private void checkpointNewStart(long startOffset, Optional<ProducerSnapshot> producers)
             throws IOException {
         if (producers.isPresent()) {
             syncer.keep(producers.get());
@@ -89,7 +97,7 @@ final class LogHead {
         syncer.reached(startOffset);
     }
 
-    /** {@link PartitionLog#deleteRecords} */
+    /** Implements {@link PartitionLog#deleteRecords}. */
     long deleteRecords(long beforeOffset) {
         exclusively(
                 () -> {
@@ -99,7 +107,7 @@ final class LogHead {
                         throw LogReader.outOfRange(beforeOffset, start, end);
                     }
                     if (beforeOffset > start) {
-                        moveTo(beforeOffset);
+                        advanceLogStart(beforeOffset);
                         freeActiveSegment();
                     }
                 });
@@ -107,8 +115,9 @@ final class LogHead {
     }
 
     /**
-     * An active segment without a live record would stay on the disk until the next append, which a
-     * quiet topic never gets. This is how retention frees it on a follower.
+     * Rolls and deletes the active segment if all its records are below the log start. Otherwise it
+     * would stay on disk for as long as the topic is idle. This is how retention frees it on a
+     * follower.
      */
     private void freeActiveSegment() {
         LogTail tail = contents.tail();
@@ -116,8 +125,8 @@ final class LogHead {
             return;
         }
         try {
-            if (rolled(tail, services.clock().epochMillis())) {
-                moveTo(tail.endOffset());
+            if (tryRoll(tail, services.clock().epochMillis())) {
+                advanceLogStart(tail.endOffset());
             }
         } catch (IOException | RejectedException e) {
             LOG.warn("Could not remove deleted records from disk directory={}", directory, e);
@@ -137,10 +146,10 @@ final class LogHead {
         LogTail tail = contents.tail();
         SegmentList segments = contents.segments();
         int count = choice.countToDelete(policy, segments, tail.endOffset(), upperBound, nowMillis);
-        if (count > 0 && count == segments.all().size() && !rolled(tail, nowMillis)) {
+        if (count > 0 && count == segments.all().size() && !tryRoll(tail, nowMillis)) {
             count--;
         }
-        count = withProducersKept(contents.segments(), count);
+        count = limitByProducerSnapshot(contents.segments(), count);
         if (count > 0) {
             long kept = contents.segments().all().get(count).baseOffset();
             Invariant.check(
@@ -148,15 +157,15 @@ final class LogHead {
                     "retention would delete up to %d, beyond %d",
                     kept,
                     upperBound);
-            moveTo(Math.max(kept, contents.logStartOffset()));
+            advanceLogStart(Math.max(kept, contents.logStartOffset()));
         }
     }
 
     /**
-     * Begins an empty segment in place of one that goes whole. False if that is not possible now:
-     * something was appended meanwhile, or the disk takes nothing.
+     * Rolls an empty segment, so that the active one can be deleted. Returns false if records were
+     * appended after {@code tail}, or if the log or the disk rejects writes.
      */
-    private boolean rolled(LogTail tail, long nowMillis) throws IOException {
+    private boolean tryRoll(LogTail tail, long nowMillis) throws IOException {
         try {
             Optional<LogWriter.Roll> roll = writer.rollAt(tail.endOffset(), nowMillis);
             if (roll.isPresent()) {
@@ -169,8 +178,11 @@ final class LogHead {
         }
     }
 
-    /** The first segment that stays has to tell which producers there were before it. */
-    private int withProducersKept(SegmentList segments, int wanted) throws IOException {
+    /**
+     * Lowers the number of segments to delete until the first remaining one has a producer
+     * snapshot. Without it, recovery could not rebuild the state of earlier producers.
+     */
+    private int limitByProducerSnapshot(SegmentList segments, int wanted) throws IOException {
         int count = wanted;
         while (count > 0 && !syncer.keepsProducersAt(segments.all().get(count).baseOffset())) {
             count--;
@@ -178,7 +190,7 @@ final class LogHead {
         return count;
     }
 
-    private void moveTo(long logStartOffset) throws IOException {
+    private void advanceLogStart(long logStartOffset) throws IOException {
         syncer.sync();
         Invariant.check(
                 contents.logStartOffset() <= logStartOffset
@@ -195,10 +207,10 @@ final class LogHead {
             throw e;
         }
         SegmentList before = contents.segments();
-        int count = withProducersKept(before, wholeSegmentsBelow(logStartOffset, before));
+        int count = limitByProducerSnapshot(before, wholeSegmentsBelow(logStartOffset, before));
         writer.dropFirst(count, logStartOffset);
         if (count > 0) {
-            free(before.all().subList(0, count), before.all().get(count).baseOffset());
+            deleteSegments(before.all().subList(0, count), before.all().get(count).baseOffset());
         }
         LOG.info(
                 "Advanced log start offset directory={} logStartOffset={} segmentsDeleted={}",
@@ -211,8 +223,10 @@ final class LogHead {
         return Math.max(0, segments.floorIndex(logStartOffset));
     }
 
-    /** What fails here is done at the next opening: nothing of it can be read any more. */
-    private void free(List<Segment> gone, long firstKept) {
+    /**
+     * Deletes segments that readers no longer see. Recovery deletes what a failure leaves behind.
+     */
+    private void deleteSegments(List<Segment> segmentsToDelete, long firstKept) {
         Invariant.check(
                 firstKept <= contents.logStartOffset(),
                 "the segments before %d have records from the log start %d on",
@@ -220,7 +234,7 @@ final class LogHead {
                 contents.logStartOffset());
         writer.forgetIndexBelow(firstKept);
         try {
-            for (Segment segment : gone) {
+            for (Segment segment : segmentsToDelete) {
                 segment.file().discard();
                 services.openFiles().files().delete(segment.path());
             }

@@ -2,11 +2,15 @@ package io.kq.log;
 
 import io.kq.protocol.history.HistoryMark;
 
-/** The mark that is saved in a log's directory, and is copied and deleted with it. Any thread. */
+/**
+ * The {@link HistoryMark} that is saved in a log's directory, and so is copied and deleted with the
+ * log. Thread-safe.
+ */
 public interface LogHistory {
 
     /**
-     * What is on the disk; {@link HistoryMark#NONE} if that is missing or damaged. Never blocks.
+     * Returns the saved mark, or {@link HistoryMark#NONE} if it is missing or corrupt. Never
+     * blocks.
      */
     HistoryMark mark();
 

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds offsets by timestamp and by leader epoch, and what lies at an offset, as {@link
- * PartitionLog} specifies. Any thread; blocks on the index and the segments.
+ * Implements the lookups of {@link PartitionLog}: offsets by timestamp and by leader epoch, and the
+ * epoch, timestamp and position at an offset. Runs on any thread, and blocks on the index and the
+ * segments.
  */
 record LogLookups(
         LogContents contents, LogReader reader, PartitionIndex index, GuardedReads reads) {
@@ -52,7 +53,8 @@ record LogLookups(
     }
 
     /**
-     * The first record in {@code [fromOffset, bound)} with the largest timestamp from a floor on.
+     * Finds the first record in {@code [fromOffset, bound)} with the largest timestamp, if that is
+     * at least {@code floorMillis}.
      */
     private Optional<TimestampAndOffset> newestFrom(long fromOffset, long floorMillis, long bound)
             throws IOException {
@@ -100,7 +102,10 @@ record LogLookups(
         }
     }
 
-    /** How much the directory had taken in before this batch, or less; or -1. Never blocks. */
+    /**
+     * Returns a lower bound on the append mark of the batch at this offset, or -1 if none is known.
+     * See {@link StoreServices#isHot}. Never blocks.
+     */
     long markAt(long offset) {
         long recent = contents.segments().recentMarkAt(offset);
         return recent >= 0 ? recent : index.markAt(offset);
@@ -126,7 +131,10 @@ record LogLookups(
                 });
     }
 
-    /** Without the index, records are taken to be of equal size. */
+    /**
+     * Estimates an offset's position in its segment. Without an index entry, it assumes records of
+     * equal size.
+     */
     private long position(long offset, Segment segment, long segmentEndOffset) {
         SparseEntry entry = index.floor(offset);
         if (entry != null
@@ -134,10 +142,10 @@ record LogLookups(
                 && entry.generation() == segment.generation()) {
             return entry.position();
         }
-        double part =
+        double fraction =
                 (double) (offset - segment.baseOffset())
                         / (segmentEndOffset - segment.baseOffset());
-        return (long) (part * segment.sizeBytes());
+        return (long) (fraction * segment.sizeBytes());
     }
 
     int epochAt(long offset) {
@@ -164,16 +172,17 @@ record LogLookups(
                 end = starts.get(i).startOffset();
                 break;
             }
-            boolean gone = i + 1 < starts.size() && starts.get(i + 1).startOffset() <= logStart;
-            found = gone ? -1 : starts.get(i).leaderEpoch();
+            boolean belowLogStart =
+                    i + 1 < starts.size() && starts.get(i + 1).startOffset() <= logStart;
+            found = belowLogStart ? -1 : starts.get(i).leaderEpoch();
         }
         return new EpochEnd(found, Math.max(end, logStart));
     }
 
     /**
-     * Where in its segment the batch with this base offset begins.
+     * Returns the segment and position of the batch with this base offset.
      *
-     * @throws RejectedException INVALID_ARGUMENT: there is none
+     * @throws RejectedException INVALID_ARGUMENT if no batch starts there
      */
     LogTail batchStartingAt(long offset, TopicIdPartition partition) {
         return reads.looking(damages -> Optional.ofNullable(reader.placeOf(offset, index)))

@@ -16,25 +16,26 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
 /**
- * A log's producer table and its share of the node's memory, guarded by the lock of its {@link
- * LogWriter}. Methods take that lock unless they say that the caller holds it.
+ * Holds a log's producer state, and accounts for it in the memory budget for producers. The state
+ * is guarded by the append lock of the {@link LogWriter}. Methods take that lock unless they say
+ * that the caller holds it.
  */
 final class LogProducers {
-    /** The aborts of the active segment are kept in memory, so this many seal it. */
+    /** The active segment's aborted transactions are kept in memory, so it rolls at this many. */
     static final int SEGMENT_ABORTS_MAX = 4096;
 
     private final Lock lock;
     private final LogContents contents;
-    private final ProducerRoom.Share room;
+    private final ProducerRoom.Share budget;
     private ProducerTable table;
 
-    /** Lets a log without transactions answer without the lock. */
+    /** Lets readers of a log without transactions skip the lock. */
     private volatile boolean transactional;
 
-    LogProducers(Lock lock, LogContents contents, ProducerRoom.Share room, ProducerTable table) {
+    LogProducers(Lock lock, LogContents contents, ProducerRoom.Share budget, ProducerTable table) {
         this.lock = lock;
         this.contents = contents;
-        this.room = room;
+        this.budget = budget;
         this.table = table;
         table.onSegmentStart(contents.tail().segmentBaseOffset());
         changed();
@@ -61,21 +62,23 @@ final class LogProducers {
         }
     }
 
-    /** The caller holds the lock. */
+    /** Updates the memory accounting and the transactional flag. The caller holds the lock. */
     void changed() {
-        room.hold(table);
+        budget.hold(table);
         if (transactional != table.hasTransactions()) {
             transactional = table.hasTransactions();
         }
     }
 
     /**
-     * The first batches of a follower's run that it may append. Compaction removes a marker only
-     * where no transaction is open, so one that is open here has records that the leader has
-     * removed, and the producer's next marker would give them the wrong outcome. The caller holds
-     * the lock.
+     * Returns the prefix of the replicated batches that a follower may append in one write. The
+     * caller holds the lock.
      *
-     * @throws RejectedException INVALID_TXN_STATE
+     * <p>Compaction removes a marker only where no transaction is open. If one is open here, this
+     * log has records that the leader has removed, and the producer's next marker would give them
+     * the wrong outcome.
+     *
+     * @throws RejectedException INVALID_TXN_STATE in that case
      */
     List<StampedBatch> checkReplicated(List<StampedBatch> run) {
         if (!transactional) {
@@ -109,9 +112,9 @@ final class LogProducers {
         return snapshot;
     }
 
-    /** The log has ended. The caller holds the lock. */
+    /** Releases the memory budget when the log stops taking appends. The caller holds the lock. */
     void release() {
-        room.leave();
+        budget.leave();
     }
 
     /** Never blocks. */
@@ -119,7 +122,7 @@ final class LogProducers {
         return transactional;
     }
 
-    /** What {@code query} finds in the table, which it must not keep. */
+    /** Runs {@code query} under the lock. It must not keep a reference to the table. */
     <T> T find(Function<ProducerTable, T> query) {
         lock.lock();
         try {
@@ -129,7 +132,7 @@ final class LogProducers {
         }
     }
 
-    /** The producers as of the log's end; empty if there is nothing to keep. */
+    /** Returns the producer state at the log end offset, or empty if there is none to save. */
     Optional<ProducerSnapshot> snapshot() {
         return find(
                 known ->
@@ -138,7 +141,7 @@ final class LogProducers {
                                 : Optional.of(known.snapshot(contents.tail().endOffset())));
     }
 
-    /** {@link ProducerTable#inheritBefore} */
+    /** Calls {@link ProducerTable#inheritBefore} under the lock. */
     void inheritBefore(long offset) {
         lock.lock();
         try {
@@ -148,7 +151,7 @@ final class LogProducers {
         }
     }
 
-    /** Forgets silent producers. */
+    /** Expires idle producers. */
     void expire(long nowMillis, Duration expiry) {
         lock.lock();
         try {

@@ -33,41 +33,45 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds batches in a log's segments: near the end by memory alone, elsewhere by the index and a
- * scan of some headers. What the index says only shortens the scan. Any thread.
+ * Locates batches in a log's segments. Recent batches are found in memory. Older ones are found
+ * through the sparse index and a scan of the batch headers that follow the entry. The index only
+ * shortens that scan, so reads also work without it.
+ *
+ * <p>Runs on any thread, concurrently with appends, and does not take the append lock. A segment's
+ * file is pinned while it is read, so it stays readable if the segment is deleted.
  */
 final class LogReader implements IndexedLog {
 
-    /** So little is faster looked through, header by header, than looked up. */
+    /** For a read up to this size, scanning the headers is faster than an index lookup. */
     private static final int SCANNED_BYTES_MAX = 256 << 10;
 
     private final LogContents contents;
-    private final Runnable whenIndexWasLost;
+    private final Runnable scheduleIndexRebuild;
     private final SliceMemory memory;
     private final NextReads nextReads = new NextReads();
 
     /**
-     * Reads {@code contents}.
+     * Creates a reader of {@code contents}.
      *
-     * @param whenIndexWasLost has the index made anew in the background
-     * @param memory for pieces that come from the disk
+     * @param scheduleIndexRebuild starts a rebuild of the index in the background
+     * @param memory supplies the buffers for reads from disk
      */
-    LogReader(LogContents contents, Runnable whenIndexWasLost, SliceMemory memory) {
+    LogReader(LogContents contents, Runnable scheduleIndexRebuild, SliceMemory memory) {
         this.contents = contents;
         this.memory = memory;
-        this.whenIndexWasLost = whenIndexWasLost;
+        this.scheduleIndexRebuild = scheduleIndexRebuild;
     }
 
     @Override
     public void indexWasLost() {
-        whenIndexWasLost.run();
+        scheduleIndexRebuild.run();
     }
 
     /**
-     * What {@code PartitionLog.read} promises.
+     * Implements {@link PartitionLog#read}.
      *
-     * @param hot whether the bytes count as being in the page cache
-     * @param damages told of what a check of the bytes finds
+     * @param hot whether the bytes are assumed to be in the page cache
+     * @param damages receives any corruption that is found when the slice is verified
      */
     LogSlice read(
             long fromOffset,
@@ -89,7 +93,7 @@ final class LogReader implements IndexedLog {
         SegmentList segments = contents.segments();
         int first = segments.floorIndex(fromOffset);
         if (first < 0 && !segments.isEmpty()) {
-            // Its segment went since the start was looked at.
+            // The segment was deleted after the log start offset was read.
             throw outOfRange(fromOffset, contents.logStartOffset(), tail.endOffset());
         }
         for (int i = Math.max(0, first); i < segments.all().size(); i++) {
@@ -131,7 +135,9 @@ final class LogReader implements IndexedLog {
                 .with("log_end", Long.toString(end));
     }
 
-    /** A batch that claims records behind the log's end would be waited for without end. */
+    /**
+     * Treats a batch that extends past the log end as corrupt. A fetch would wait for it forever.
+     */
     private static void requireWithin(LogTail tail, Segment segment, @Nullable BatchRange range) {
         if (range != null && range.nextOffset() > tail.endOffset()) {
             throw Damage.at(
@@ -145,8 +151,9 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * The wanted batches in one segment; null if they begin after it. Without bytes if the first of
-     * them ends after {@code bound}: then its end is told.
+     * Finds the batches to return from one segment, or null if {@code fromOffset} is after it. If
+     * the first batch ends after {@code bound}, the range has no bytes, and its next offset is the
+     * end of that batch.
      */
     private @Nullable BatchRange find(
             SegmentList segments,
@@ -162,7 +169,7 @@ final class LogReader implements IndexedLog {
         BatchScanner scanner = scannerAt(segment, open, start);
         do {
             if (!scanner.next()) {
-                requireWhole(segments, at, scanner);
+                requireIntact(segments, at, scanner);
                 return null;
             }
         } while (scanner.header().nextOffset() <= fromOffset);
@@ -173,14 +180,14 @@ final class LogReader implements IndexedLog {
         }
         long endPosition = scanner.endPosition();
         long nextOffset = first.nextOffset();
-        SparseEntry far =
+        SparseEntry skipTo =
                 maxBytes <= SCANNED_BYTES_MAX
                         ? null
                         : index.lastWithin(start, position + maxBytes, bound);
-        if (far != null && far.position() > endPosition) {
-            endPosition = far.position();
-            nextOffset = far.baseOffset();
-            scanner = scannerAt(segment, open, far);
+        if (skipTo != null && skipTo.position() > endPosition) {
+            endPosition = skipTo.position();
+            nextOffset = skipTo.baseOffset();
+            scanner = scannerAt(segment, open, skipTo);
         }
         while (scanner.next()
                 && scanner.endPosition() - position <= maxBytes
@@ -206,13 +213,16 @@ final class LogReader implements IndexedLog {
                 -1);
     }
 
-    /** The batch at the offset if somebody has read up to it, else one before it. */
+    /**
+     * Returns the batch at the offset if an earlier read ended there, or else the index's floor
+     * entry.
+     */
     private @Nullable SparseEntry floor(long offset, PartitionIndex index) {
         SparseEntry next = nextReads.at(offset);
         return next != null && holds(next) ? next : index.floor(offset);
     }
 
-    /** The entry if it is in the segment, else the segment's start. */
+    /** Returns the entry if it is in the segment, or else the segment's start. */
     private static SparseEntry startIn(Segment segment, @Nullable SparseEntry entry) {
         return entry != null && isIn(segment, entry)
                 ? entry
@@ -241,9 +251,11 @@ final class LogReader implements IndexedLog {
                 BatchScanner.SHORT_READ_BYTES);
     }
 
-    /** The segment ends with a whole batch, and the next one goes on where it ends. */
-    private static void requireWhole(SegmentList segments, int at, BatchScanner scanner) {
-        requireWhole(segments.all().get(at), scanner);
+    /**
+     * Checks that the segment ends with a complete batch, and that the next one starts at its end.
+     */
+    private static void requireIntact(SegmentList segments, int at, BatchScanner scanner) {
+        requireIntact(segments.all().get(at), scanner);
         if (at + 1 < segments.all().size()
                 && segments.all().get(at + 1).baseOffset() != scanner.nextOffset()) {
             throw Damage.at(
@@ -253,7 +265,7 @@ final class LogReader implements IndexedLog {
         }
     }
 
-    private static void requireWhole(Segment segment, BatchScanner scanner) {
+    private static void requireIntact(Segment segment, BatchScanner scanner) {
         String problem = scanner.problem();
         if (problem != null) {
             throw Damage.at(segment.path(), scanner.endPosition(), problem);
@@ -261,8 +273,8 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * The bytes of the first batch that has a record of {@code timestampMillis} or later and ends
-     * after {@code fromOffset}; null if there is none that starts below {@code upperBound}.
+     * Reads the first batch that ends after {@code fromOffset} and whose max timestamp is at least
+     * {@code timestampMillis}. Returns null if no such batch starts below {@code upperBound}.
      */
     @Nullable ByteBuffer batchByTime(
             long timestampMillis, long fromOffset, long upperBound, PartitionIndex index)
@@ -291,7 +303,7 @@ final class LogReader implements IndexedLog {
                         return bytes(open, scanner.position(), header.sizeBytes());
                     }
                 }
-                requireWhole(segments, i, scanner);
+                requireIntact(segments, i, scanner);
             } finally {
                 segment.file().unpin();
             }
@@ -306,8 +318,8 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * Where the batch that starts at {@code offset} is, or the one without records that stands for
-     * it; null if there is none.
+     * Locates the batch that starts at {@code offset}, or the placeholder batch that covers it.
+     * Returns null if there is neither.
      */
     @Nullable LogTail placeOf(long offset, PartitionIndex index) throws IOException {
         SegmentList segments = contents.segments();
@@ -330,7 +342,7 @@ final class LogReader implements IndexedLog {
                     return null;
                 }
             }
-            requireWhole(segment, scanner);
+            requireIntact(segment, scanner);
             return null;
         } finally {
             segment.file().unpin();
@@ -378,7 +390,7 @@ final class LogReader implements IndexedLog {
             }
         } catch (NoSuchFileException e) {
             if (!contents.segments().equals(segments)) {
-                return false; // gone meanwhile, and the entry with it
+                return false; // The segment was deleted meanwhile, so the entry is stale.
             }
             throw StorageFaultException.of("read", segment.path(), e);
         } catch (IOException e) {
@@ -387,10 +399,10 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * Largest timestamp of a segment's records, -1 if none has one. Sealed segments are read at
-     * most once, and not at all where the index tells.
+     * Returns the largest timestamp in a segment, or -1 if no record has one. A sealed segment is
+     * scanned at most once, and not at all if the index has the answer.
      *
-     * @param index which of {@code segments}
+     * @param index the segment's position in {@code segments}
      */
     long newestTimestamp(SegmentList segments, int index, PartitionIndex rows) throws IOException {
         Segment segment = segments.all().get(index);
@@ -418,7 +430,7 @@ final class LogReader implements IndexedLog {
         return newest;
     }
 
-    /** Timestamp of the first batch in a segment that has one, -1 if none has. */
+    /** Returns the max timestamp of the segment's first batch that has one, or -1. */
     static long oldestTimestamp(Segment segment) throws IOException {
         LogFile open = segment.file().pin();
         try {
@@ -428,7 +440,7 @@ final class LogReader implements IndexedLog {
                     return scanner.header().maxTimestamp();
                 }
             }
-            requireWhole(segment, scanner);
+            requireIntact(segment, scanner);
             return -1;
         } finally {
             segment.file().unpin();
@@ -443,7 +455,7 @@ final class LogReader implements IndexedLog {
             while (scanner.next()) {
                 newest = Math.max(newest, scanner.header().maxTimestamp());
             }
-            requireWhole(segment, scanner);
+            requireIntact(segment, scanner);
             return newest;
         } finally {
             segment.file().unpin();
@@ -491,7 +503,7 @@ final class LogReader implements IndexedLog {
                         sink.onBatch(scanner.header(), segment, scanner.position());
                     }
                 }
-                requireWhole(segments, i, scanner);
+                requireIntact(segments, i, scanner);
             } finally {
                 segment.file().unpin();
             }

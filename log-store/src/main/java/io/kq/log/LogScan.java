@@ -16,9 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the structure and CRC of a log's batches, a few megabytes at a time, up to where the log
- * was synced when the scan began. It holds no lock or file between steps, and carries on after
- * retention, compaction and truncation. One owner; blocking.
+ * The scrubber's cursor over one log. It checks the structure and CRC of the batches, a few
+ * megabytes per step, up to the offset that was durable when the scan began. It holds no lock or
+ * file between steps, and continues after retention, compaction and truncation. Not thread-safe;
+ * steps block.
  */
 public final class LogScan {
 
@@ -29,11 +30,14 @@ public final class LogScan {
     private final GuardedReads reads;
     private final long endOffset;
 
-    /** The next batch to check. Its position holds only for {@link #segment} and {@link #cuts}. */
+    /**
+     * The next batch to check. Its position is valid only for {@link #segment} and {@link
+     * #truncationsAtSeek}.
+     */
     private LogTail next;
 
     private @Nullable Segment segment;
-    private int cuts;
+    private int truncationsAtSeek;
 
     LogScan(
             LogContents contents,
@@ -68,10 +72,10 @@ public final class LogScan {
     }
 
     /**
-     * Checks the next batches, and changes nothing.
+     * Checks the next batches, and changes nothing in the log.
      *
-     * @return damage that two reads in a row have found; the scan stays before it
-     * @throws IOException a file cannot be opened, which says nothing about its data
+     * @return corruption that two consecutive reads have found; the scan does not move past it
+     * @throws IOException if a file cannot be opened, which says nothing about its data
      */
     public Optional<Damage> step(UncachedReader reader) throws IOException {
         Segment current = seek();
@@ -86,20 +90,20 @@ public final class LogScan {
 
     /** Starts the repair of what {@link #step} has just found, as a failed read would. */
     public void quarantine(Damage damage) {
-        RejectedException unused = reads.damaged(damage, cuts);
+        RejectedException unused = reads.damaged(damage, truncationsAtSeek);
     }
 
-    /** Null while there is nothing to read. */
+    /** Returns the segment to check next, or null while there is nothing to read. */
     private @Nullable Segment seek() {
-        int cutsNow = contents.cutCount();
+        int truncationsNow = contents.cutCount();
         SegmentList segments = contents.segments();
         if (isDone() || segments.isEmpty() || contents.isBeingCut()) {
             return null;
         }
         Segment found = segments.all().get(Math.max(0, segments.floorIndex(firstUnchecked())));
-        if (found != segment || cutsNow != cuts) {
+        if (found != segment || truncationsNow != truncationsAtSeek) {
             segment = found;
-            cuts = cutsNow;
+            truncationsAtSeek = truncationsNow;
             next = LogTail.empty(found.baseOffset()).rolled();
         }
         return found;
@@ -107,7 +111,7 @@ public final class LogScan {
 
     private boolean isUnchanged(Segment checked) {
         return isInService()
-                && contents.cutCount() == cuts
+                && contents.cutCount() == truncationsAtSeek
                 && contents.segments().all().contains(checked);
     }
 
@@ -124,9 +128,12 @@ public final class LogScan {
                 .map(text -> new Damage(current.path(), next.positionBytes(), text));
     }
 
-    /** Returns what is wrong with the batch before which it stopped, if anything. */
+    /**
+     * Checks one step's batches. Returns the problem with the batch at which it stopped, or null.
+     */
     private @Nullable String advance(Segment current, UncachedReader reader) throws IOException {
-        // In this order: the size of a sealed segment is final.
+        // Read the list before the size: if the list shows the segment as sealed, its size is
+        // final.
         SegmentList segments = contents.segments();
         long sizeBytes = current.sizeBytes();
         long stepEnd = next.positionBytes() + STEP_BYTES;

@@ -22,19 +22,21 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The logs of all partitions that a node stores, in one data directory or several, locked against
- * other processes while open. Blocking; any thread, one call per partition at a time.
+ * The logs of all partition replicas on a node, like Kafka's {@code LogManager}. It spans one or
+ * more data directories, which it locks against other processes while it is open. Methods block and
+ * may be called on any thread, one call per partition at a time.
  */
 public interface LogStore extends AutoCloseable {
 
     /**
-     * Opens a data directory, made if there is none, and locks it. Threads of its own serve fsync
-     * and background work until it is closed.
+     * Opens and locks a data directory, creating it if necessary. The store runs its own threads
+     * for fsyncs and background work until it is closed.
      *
-     * @param faults told once when the directory stops taking writes, with the cause, on the thread
-     *     that met the fault and perhaps under a log's lock: it must neither block nor call back
-     * @throws RejectedException NOT_READY if another process holds the directory (the message names
-     *     it), STORAGE_FAULT if it cannot be read or written, DISK_FULL
+     * @param faults called once, with the cause, when the directory stops accepting writes. It runs
+     *     on the thread that hit the fault, possibly under a log's lock, so it must not block or
+     *     call the store.
+     * @throws RejectedException NOT_READY if another process has locked the directory, which the
+     *     message names; STORAGE_FAULT if it cannot be read or written; DISK_FULL
      */
     static LogStore open(Path directory, LogStoreConfig config, Clock clock, FaultHandler faults) {
         LogStoreConfig bounded = config.withinFileLimit(OpenFiles.limitOfProcess(), 1);
@@ -43,16 +45,17 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Opens several data directories as one store. A partition lives in one of them; one that has
-     * no log yet is placed by {@link io.kq.log.disk.Placement}. A directory that fails takes only
-     * its own partitions with it.
+     * Opens several data directories as one store. Each partition is in one of them, and {@link
+     * io.kq.log.disk.Placement} places new ones. A failed directory affects only its own
+     * partitions.
      *
-     * @param directories the first one must open; another one that cannot be read or written counts
-     *     as offline, which is logged and seen in {@link #directories}
-     * @param offline directories that cannot be used, and why: they are not touched
-     * @param faults told once for each directory that stops taking writes, as above
-     * @throws RejectedException NOT_READY if another process holds one of them; what the first one
-     *     answers
+     * @param directories the first must open. Any other that cannot be read or written is offline,
+     *     which is logged and reported by {@link #directories}.
+     * @param offline directories that are known to be unusable, with the reason; they are not
+     *     touched
+     * @param faults called once for each directory that stops accepting writes, as above
+     * @throws RejectedException NOT_READY if another process has locked one of them, or the error
+     *     from opening the first
      */
     static LogStore open(
             List<Path> directories,
@@ -84,7 +87,7 @@ public interface LogStore extends AutoCloseable {
                 config, clock, faults, files, DiskSpace::of, loops, lookPace);
     }
 
-    /** Partitions that have a log here, opened or not. */
+    /** The partitions that have a log here, open or not. */
     Set<TopicIdPartition> partitions();
 
     /** The partitions in one of the {@link #directories}: all of them, if there is only one. */
@@ -93,14 +96,14 @@ public interface LogStore extends AutoCloseable {
     }
 
     /**
-     * Opens the log of a partition, made if there is none. Recovers its tail if the last stop was
-     * not clean; {@link PartitionLog#recovery()} tells what was done.
+     * Opens a partition's log, creating it if there is none. After an unclean shutdown it recovers
+     * the log's tail, and {@link PartitionLog#recovery()} reports the result.
      *
-     * @param topicName for {@code partition.properties} and log lines
-     * @throws RejectedException DISK_FULL; STORAGE_FAULT, also if the partition's data is damaged
-     *     below the point up to which it was known to be on disk: then nothing is changed, the
-     *     message names file and position, and the replica is in quarantine until it is deleted and
-     *     fetched anew; also if its log is in two directories, or may be in one that is offline
+     * @param topicName used in {@code partition.properties} and in log messages
+     * @throws RejectedException DISK_FULL or STORAGE_FAULT. The latter also if the log is in two
+     *     directories, may be in an offline one, or is corrupt below its recovery point. A corrupt
+     *     log is left unchanged and is quarantined until it is deleted and fetched again; the
+     *     message names the file and position.
      */
     PartitionLog open(TopicIdPartition partition, String topicName, LogConfig config);
 
@@ -111,18 +114,18 @@ public interface LogStore extends AutoCloseable {
     default void setPreexisting(Predicate<TopicIdPartition> preexisting) {}
 
     /**
-     * Closes and deletes a partition's log, opened or not: renamed at once, its files freed in the
-     * background, also over a crash. Slices that were handed out stay readable. Does nothing if
-     * there is none.
+     * Closes and deletes a partition's log, open or not, if there is one. Its directory is renamed
+     * at once and its files are deleted in the background, which resumes after a crash. Open slices
+     * stay readable.
      */
     default void delete(TopicIdPartition partition) {
         delete(Set.of(partition));
     }
 
     /**
-     * The same for many, with no more syncs than for one.
+     * Deletes several logs, with no more fsyncs than for one.
      *
-     * @throws RejectedException STORAGE_FAULT, DISK_FULL: of one that is left; all were tried
+     * @throws RejectedException STORAGE_FAULT or DISK_FULL if a log remains; all were attempted
      */
     void delete(Set<TopicIdPartition> partitions);
 
@@ -142,18 +145,18 @@ public interface LogStore extends AutoCloseable {
     void releaseDamaged(Predicate<TopicIdPartition> replaced);
 
     /**
-     * Whether the last process that held the directories stopped in good order. False if one is
-     * offline: nobody knows what is in it.
+     * Whether the previous process shut down cleanly in every directory. False if one is offline,
+     * because its state is unknown.
      */
     boolean wasCleanShutdown();
 
-    /** Each data directory at the moment, in the order in which they were given. */
+    /** The current state of each data directory, in the configured order. */
     List<DirectoryReport> directories();
 
-    /** The idempotent producers that the logs remember, in the directory that has the most. */
+    /** How many idempotent producers the logs track, in the directory that has the most. */
     Usage producerUsage();
 
-    /** Appends leave so much free on each directory's file system from now on. Any thread. */
+    /** Sets the space that appends must leave free on each directory's file system. Any thread. */
     void keepFree(DiskReserve reserve);
 
     /** Syncs, writes the clean-shutdown marker and unlocks. */

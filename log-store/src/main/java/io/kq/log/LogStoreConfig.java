@@ -5,19 +5,19 @@ import io.kq.log.disk.DiskTuning;
 import java.time.Duration;
 
 /**
- * Settings of one data directory; they may differ between nodes.
+ * The settings of one data directory. They may differ between nodes.
  *
- * @param hotBytes what was appended within the last so many bytes of the whole directory is taken
- *     to be in the page cache
- * @param openFilesMax segment files kept open while nobody reads or writes them
- * @param syncInterval how often the files are synced behind {@code flush=os} writes: bounds what a
- *     start after a crash has to read
- * @param unsyncedBytesMax one partition is synced earlier when it has so many bytes to sync, and
- *     all are when they have {@value #PARTITIONS_UNSYNCED} times as many together
- * @param producerExpiry a producer that was silent for so long is forgotten
- * @param diskProbeInterval how often a full disk is looked at for space
- * @param indexMemoryBytes cache and write buffers of the index
- * @param reserve what appends leave free on the file system
+ * @param hotBytes this many of the directory's most recently appended bytes are assumed to be in
+ *     the page cache
+ * @param openFilesMax the limit on open segment files, above which idle ones are closed
+ * @param syncInterval how often {@code flush=os} writes are synced, which limits what crash
+ *     recovery has to read
+ * @param unsyncedBytesMax a partition is synced early when it has this many unsynced bytes, and all
+ *     are when together they have {@value #PARTITIONS_UNSYNCED} times as many
+ * @param producerExpiry the idle time after which a producer's state is dropped
+ * @param diskProbeInterval how often a full disk is checked for free space
+ * @param indexMemoryBytes the memory for the index's cache and write buffers
+ * @param reserve the space that appends leave free on the file system
  * @param tuning the kernel features that may be used
  */
 public record LogStoreConfig(
@@ -34,14 +34,14 @@ public record LogStoreConfig(
     private static final int PARTITIONS_UNSYNCED = 8;
     private static final int OPEN_FILES_MIN = 16;
 
-    /** All partitions are synced earlier when they have so many bytes to sync. */
+    /** The total of unsynced bytes at which all partitions are synced early. */
     long unsyncedBytesMaxOfAll() {
         return unsyncedBytesMax > Long.MAX_VALUE / PARTITIONS_UNSYNCED
                 ? Long.MAX_VALUE
                 : unsyncedBytesMax * PARTITIONS_UNSYNCED;
     }
 
-    /** For a node on a machine of its own. */
+    /** The defaults, for a node on a dedicated machine. */
     public static LogStoreConfig defaults() {
         return new LogStoreConfig(
                 256L << 20,
@@ -55,7 +55,7 @@ public record LogStoreConfig(
                 DiskTuning.STANDARD);
     }
 
-    /** The same with another reserve. */
+    /** Returns a copy with another disk reserve. */
     public LogStoreConfig withReserve(DiskReserve changed) {
         return new LogStoreConfig(
                 hotBytes,
@@ -69,7 +69,7 @@ public record LogStoreConfig(
                 tuning);
     }
 
-    /** The same with other kernel features. */
+    /** Returns a copy with other kernel features. */
     public LogStoreConfig withTuning(DiskTuning changed) {
         return new LogStoreConfig(
                 hotBytes,
@@ -83,7 +83,7 @@ public record LogStoreConfig(
                 changed);
     }
 
-    /** The same with another time after which idle producers expire. */
+    /** Returns a copy with another expiry time for idle producers. */
     public LogStoreConfig withProducerExpiry(Duration changed) {
         return new LogStoreConfig(
                 hotBytes,
@@ -98,9 +98,9 @@ public record LogStoreConfig(
     }
 
     /**
-     * The same with at most half of the files that the process may open, shared between its
-     * directories: the rest is for sockets and the index. Without that an append that finds no file
-     * to open would look like a disk that failed.
+     * Limits open segment files to half of the process's file descriptors, divided among its
+     * directories. The rest is for sockets and the index. An append that ran out of descriptors
+     * would look like a disk failure.
      */
     LogStoreConfig withinFileLimit(long limit, int directories) {
         long share = Math.max(OPEN_FILES_MIN, limit / 2 / directories);

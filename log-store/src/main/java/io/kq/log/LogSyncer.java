@@ -27,9 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a log's files to the disk and says how far they are there. Each sync takes over what was
- * written before it began, so one fsync serves all who appended until then. One sync at a time; a
- * failed one is the last.
+ * Fsyncs a log's files, tracks its recovery point, and manages its producer snapshots.
+ *
+ * <p>Each sync covers everything that was appended before it began, so concurrent waiters share one
+ * fsync (group commit). Syncs that requests wait for run on the log's flusher thread; others run on
+ * the caller's. The recovery point advances only after the fsyncs have succeeded, so it can be too
+ * low but never too high. A failed fsync is never retried, because the kernel may have marked the
+ * unwritten pages clean: it fails the data directory.
+ *
+ * <p>The <em>sync lock</em> serializes syncs with truncation, deletion and compaction's swap. It is
+ * always taken before the append lock of the {@link LogWriter}.
  */
 final class LogSyncer {
     private static final Logger LOG = LoggerFactory.getLogger(LogSyncer.class);
@@ -43,16 +50,16 @@ final class LogSyncer {
     private final EventLoop flusher;
     private final WriteBehind.Backlog backlog;
 
-    /** Held over a sync, a cut and the end of the log. Taken before the writer's lock. */
+    /** The sync lock. Also held while the log is marked as closed. */
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** A sync has been asked for and has not begun. */
+    /** Whether a sync is queued on the flusher and has not begun. */
     private final AtomicBoolean requested = new AtomicBoolean();
 
-    /** Why nothing is synced any more; null: it is. Moved under {@link #lock}. */
-    private volatile @Nullable RejectedException ended;
+    /** The error for syncs once the log is closed, or null before. Written under {@link #lock}. */
+    private volatile @Nullable RejectedException closedError;
 
-    /** The recovery point. Moved under {@link #lock}, after the fsyncs that make it true. */
+    /** The recovery point. Written under {@link #lock}, after the fsyncs that it relies on. */
     private volatile PartitionCheckpoint durable;
 
     LogSyncer(
@@ -75,7 +82,8 @@ final class LogSyncer {
     }
 
     /**
-     * Whether the recovery point needs a snapshot: certain only where log and point are the same.
+     * Whether the recovery point may need a producer snapshot. That can be ruled out only at offset
+     * 0, or if the point is the log end and the log has no producer state.
      */
     private static boolean hadProducers(RecoveredLog recovered) {
         return recovered.durable().endOffset() > 0
@@ -97,7 +105,7 @@ final class LogSyncer {
                 PartitionCheckpoint.SEALED_UNKNOWN);
     }
 
-    /** What may be written down of this log now. */
+    /** Returns the log's current entry for the checkpoint file. */
     PartitionCheckpoint checkpoint() {
         PartitionCheckpoint now = durable;
         return now.compactedTo(contents.compactedTo())
@@ -110,15 +118,15 @@ final class LogSyncer {
         return watch.durableEndOffset();
     }
 
-    /** {@link PartitionLog#whenDurable} */
+    /** Implements {@link PartitionLog#whenDurable}. */
     CompletableFuture<Void> whenDurable(long endOffset) {
         CompletableFuture<Void> future = watch.await(endOffset);
         if (!future.isDone()) {
             syncSoon();
         }
-        RejectedException why = ended;
-        if (why != null) {
-            watch.fail(why.indefinite());
+        RejectedException closed = closedError;
+        if (closed != null) {
+            watch.fail(closed.indefinite());
         }
         return future;
     }
@@ -130,18 +138,18 @@ final class LogSyncer {
         }
     }
 
-    /** After each append. Never blocks. */
+    /** Reports the number of unsynced bytes after an append. Never blocks. */
     void hasUnsynced(long bytes) {
         backlog.set(bytes);
     }
 
-    /** {@link #sync}, whose failure is logged. */
+    /** Runs a {@link #sync} that no request waits for, and logs its failure. */
     void syncForNobody() {
         try {
             sync();
-        } catch (RejectedException answered) {
-            if (ended == null) {
-                LOG.warn("Sync failed directory={} reason={}", directory, answered.getMessage());
+        } catch (RejectedException failure) {
+            if (closedError == null) {
+                LOG.warn("Sync failed directory={} reason={}", directory, failure.getMessage());
             }
         }
     }
@@ -154,15 +162,15 @@ final class LogSyncer {
             if (watch.failTruncated(() -> contents.tail().endOffset())) {
                 syncSoon();
             }
-        } catch (RejectedException answered) {
-            // The waiters were told; the directory's health tells everyone else.
+        } catch (RejectedException failure) {
+            // The waiters have been failed, and the directory's health reports the fault.
         }
     }
 
     /**
      * Makes everything appended so far durable.
      *
-     * @throws RejectedException STORAGE_FAULT, DISK_FULL; the effect is unknown
+     * @throws RejectedException STORAGE_FAULT or DISK_FULL; the data may or may not be durable
      */
     void sync() {
         writer.checkLockNotHeld();
@@ -172,7 +180,7 @@ final class LogSyncer {
             services.disk().requireNotFailed();
             LogWriter.Unsynced work = writer.takeUnsynced();
             backlog.set(0);
-            long begunNanos = services.clock().nanoTime();
+            long startNanos = services.clock().nanoTime();
             try {
                 for (Segment segment : work.segments()) {
                     segment.sync();
@@ -184,7 +192,7 @@ final class LogSyncer {
                 throw services.disk().syncFailed(StorageFaultException.of("fsync", directory, e));
             }
             if (!work.segments().isEmpty()) {
-                services.syncs().add(services.clock().nanoTime() - begunNanos);
+                services.syncs().add(services.clock().nanoTime() - startNanos);
             }
             durable = checkpointAt(work.end(), work.startedMillis(), work.hasProducers());
             watch.reached(work.end().endOffset());
@@ -202,14 +210,15 @@ final class LogSyncer {
 
     private void requireOpen() {
         writer.breaker().requireInService();
-        RejectedException why = ended;
-        if (why != null) {
-            throw why;
+        RejectedException closed = closedError;
+        if (closed != null) {
+            throw closed;
         }
     }
 
     /**
-     * Syncs, then keeps what was known of producers when a segment was begun, if it is still there.
+     * Syncs, then writes the producer snapshot for the start of a new segment, unless that segment
+     * has been removed meanwhile.
      */
     void syncAndKeep(LogWriter.Roll roll) throws IOException {
         lock.lock();
@@ -224,7 +233,9 @@ final class LogSyncer {
         }
     }
 
-    /** Syncs, and keeps the producers as of the log's end: its next opening need not read it. */
+    /**
+     * Syncs, and writes a producer snapshot at the log end, so that the next start replays nothing.
+     */
     void syncAtCleanStop() throws IOException {
         lock.lock();
         try {
@@ -253,9 +264,9 @@ final class LogSyncer {
     }
 
     /**
-     * Before a cut at {@code endOffset}: snapshots from there on go, for they would speak of what
-     * stands there next; and the segments are made to be there for sure, for {@link #lowerTo} names
-     * one.
+     * Prepares a truncation to {@code endOffset}. Deletes the producer snapshots from there on,
+     * which would be wrong for the batches that get those offsets next. Then syncs the directory,
+     * because {@link #lowerTo} makes the recovery point name a segment, which must survive a crash.
      */
     void prepareCut(long endOffset) throws IOException {
         long first = contents.segments().all().get(0).baseOffset();
@@ -264,9 +275,9 @@ final class LogSyncer {
     }
 
     /**
-     * After a cut, before anything is appended: else a power cut could bring back a batch that was
-     * cut, with one that replaced what followed it behind it, and their offsets and epochs would
-     * fit.
+     * Syncs a truncation before the next append. Otherwise a power loss could bring back a
+     * truncated batch in front of a new one whose offset and epoch fit, forming a log that never
+     * existed.
      */
     void makeCutDurable(Segment last) throws IOException {
         last.sync();
@@ -274,8 +285,9 @@ final class LogSyncer {
     }
 
     /**
-     * Lowers the recovery point to the start of a segment: the log is about to be cut after it. The
-     * caller writes that down before it cuts, or a crash between would look like damage.
+     * Lowers the recovery point to the start of a segment, ahead of a truncation at or after it.
+     * The caller must write the checkpoint before it truncates, or a crash in between would look
+     * like corruption.
      */
     void lowerTo(Segment segment, RejectedException answer) {
         LogTail start =
@@ -290,46 +302,49 @@ final class LogSyncer {
     }
 
     /**
-     * What is written down next says that the log starts there. The caller holds off syncs, and the
-     * recovery point is at or above it.
+     * Sets the log start offset of the next checkpoint. It must not exceed the recovery point. The
+     * caller holds the sync lock.
      */
     void startsAt(long logStartOffset) {
         durable = durable.startingAt(logStartOffset);
     }
 
     /**
-     * What is written down next says that an empty log begins there. The caller holds off syncs.
+     * Makes the next checkpoint describe an empty log at this offset. The caller holds the sync
+     * lock.
      */
     void beginsAt(long offset) {
         durable = new PartitionCheckpoint(offset, offset, -1, 0, -1, -1, 0, 0, false, 0);
     }
 
-    /** The same as before {@link #beginsAt}, which came to nothing. The caller holds off syncs. */
+    /** Undoes {@link #beginsAt} after the checkpoint failed. The caller holds the sync lock. */
     void beginsWhere(PartitionCheckpoint before) {
         durable = before;
     }
 
-    /** All below is on the disk, or was never there. The caller holds off syncs. */
+    /**
+     * Advances the durable end offset of an empty log without an fsync. The caller holds the sync
+     * lock.
+     */
     void reached(long endOffset) {
         watch.reached(endOffset);
     }
 
-    /** No segment from before {@code startOffset} exists any more. The caller holds off syncs. */
+    /** Deletes the producer snapshots of deleted segments. The caller holds the sync lock. */
     void forgetBelow(long startOffset) throws IOException {
         snapshots.deleteBelow(startOffset);
     }
 
     /**
-     * Whether the producers at a segment's start can be told without what was before. The caller
-     * holds off syncs.
+     * Whether there is a producer snapshot at a segment's start. The caller holds the sync lock.
      */
     boolean keepsProducersAt(long segmentBaseOffset) throws IOException {
         return snapshots.read(segmentBaseOffset).isPresent();
     }
 
     /**
-     * Base offsets of the batches that producers could repeat when the log ended at a segment's
-     * start; empty if that was not kept.
+     * Returns the base offsets of the batches that producers could still retry as of a segment's
+     * start, or empty if there is no snapshot.
      */
     Optional<Set<Long>> rememberedAt(long segmentBaseOffset) throws IOException {
         return snapshots
@@ -337,25 +352,29 @@ final class LogSyncer {
                 .map(snapshot -> ProducerTable.from(snapshot).rememberedBatches());
     }
 
-    /** The producers at a segment's start; empty if they were not kept. Any thread. */
+    /** Reads the producer snapshot at a segment's start, if there is one. Any thread. */
     Optional<ProducerSnapshot> producersAt(long segmentBaseOffset) throws IOException {
         return snapshots.read(segmentBaseOffset);
     }
 
-    /** Saves the producers with which an empty log begins. The caller holds off syncs. */
+    /**
+     * Writes the producer snapshot with which an empty log begins. The caller holds the sync lock.
+     */
     void keep(ProducerSnapshot producers) throws IOException {
         snapshots.write(producers);
     }
 
-    /** The transactions at a segment's start; empty if they were not kept. Any thread. */
+    /**
+     * Reads the transactions from the snapshot at a segment's start, if there is one. Any thread.
+     */
     Optional<TransactionSnapshot> transactionsAt(long segmentBaseOffset) throws IOException {
         return snapshots.read(segmentBaseOffset).map(ProducerSnapshot::transactions);
     }
 
     /**
-     * Runs {@code work} with no sync under way.
+     * Runs {@code work} under the sync lock. A bug in it takes the replica out of service.
      *
-     * @throws RejectedException if the log is closed or gone
+     * @throws RejectedException if the log is closed or deleted
      */
     void exclusively(Work work) throws IOException {
         writer.checkLockNotHeld();
@@ -370,16 +389,16 @@ final class LogSyncer {
         }
     }
 
-    /** Something that reads or changes the set of files. */
+    /** An operation that reads or changes the set of the log's files. */
     interface Work {
         void run() throws IOException;
     }
 
-    /** No more syncs: the log is closed or gone. */
+    /** Rejects further syncs and fails all waiters, because the log is closed or deleted. */
     void end(RejectedException answer) {
         lock.lock();
         try {
-            ended = answer;
+            closedError = answer;
         } finally {
             lock.unlock();
         }

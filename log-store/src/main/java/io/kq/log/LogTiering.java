@@ -5,7 +5,10 @@ import io.kq.log.retention.SegmentFacts;
 import java.util.List;
 import java.util.Optional;
 
-/** What tiered storage needs of a {@link PartitionLog} beside its batches. Blocking; any thread. */
+/**
+ * The operations that tiered storage needs of a {@link PartitionLog}, apart from reading batches.
+ * They block and may run on any thread.
+ */
 public interface LogTiering {
 
     /**
@@ -17,14 +20,15 @@ public interface LogTiering {
     Optional<ProducerSnapshot> producersAt(long offset);
 
     /**
-     * As {@link PartitionLog#beginAt} at the snapshot's offset, with its producers. Under the lock
-     * of the caller that owns the partition.
+     * As {@link PartitionLog#beginAt} at the snapshot's offset, and restores the snapshot's
+     * producers. The caller holds the partition's lock.
      */
     void beginAt(ProducerSnapshot producers);
 
     /**
-     * Makes no append a duplicate of a batch before an offset, because those were sent to another
-     * topic. It holds until the log is truncated or restarted, so each new leader calls it.
+     * Stops treating appends as duplicates of the batches before an offset, because those were sent
+     * to another topic. This lasts until the log is truncated or restarted, so each new leader
+     * calls it.
      */
     void inheritBefore(long offset);
 
@@ -38,8 +42,8 @@ public interface LogTiering {
     List<SegmentFacts> segments();
 
     /**
-     * The same for local retention, where no segment is younger than its file: a timestamp in the
-     * future must not keep an uploaded segment on the disk.
+     * The segments as local retention sees them: none is newer than its file's modification time. A
+     * timestamp in the future must not keep an uploaded segment on disk.
      */
     List<SegmentFacts> segmentsByArrival();
 }

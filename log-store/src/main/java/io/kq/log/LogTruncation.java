@@ -14,7 +14,7 @@ import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Removes the end of a log. The caller holds the locks of both the syncer and the writer. */
+/** Truncates a log. The caller holds both the sync lock and the append lock. */
 record LogTruncation(
         Path directory,
         StoreServices services,
@@ -25,60 +25,60 @@ record LogTruncation(
 
     /**
      * Truncates at the start of a batch. The recovery point is lowered first, so that a crash in
-     * between leaves a torn tail and not apparent damage.
+     * between leaves a torn tail and not apparent corruption.
      *
-     * @return the producers as of the new end
+     * @return the producer state at the new log end
      */
-    ProducerTable cutAt(LogTail place) throws IOException {
-        long end = place.endOffset();
+    ProducerTable cutAt(LogTail point) throws IOException {
+        long end = point.endOffset();
         SegmentList segments = contents.segments();
         int kept = segments.floorIndex(end);
-        if (place.positionBytes() > 0 || kept == 0) {
+        if (point.positionBytes() > 0 || kept == 0) {
             kept++;
         }
         SegmentList remaining = segments.first(kept);
         Invariant.check(
-                place.positionBytes() == 0
-                        || (place.segmentBaseOffset() == remaining.last().baseOffset()
-                                && place.positionBytes() < remaining.last().sizeBytes()),
+                point.positionBytes() == 0
+                        || (point.segmentBaseOffset() == remaining.last().baseOffset()
+                                && point.positionBytes() < remaining.last().sizeBytes()),
                 "the truncation point %s is outside %s",
-                place,
+                point,
                 remaining.last().path());
         LogRecovery replayer =
                 new LogRecovery(services.openFiles(), directory, services.clock().epochMillis());
         syncer.prepareCut(end);
-        Segment begin = replayer.replayFrom(remaining);
+        Segment replayStart = replayer.replayFrom(remaining);
         // The log start may be inside a placeholder that is removed whole. No record reappears.
         contents.logStartOffset(Math.min(contents.logStartOffset(), end));
         syncer.lowerTo(
-                begin,
+                replayStart,
                 new RejectedException(
                         ErrorCode.STORAGE_FAULT,
                         "the log was truncated at " + end + " before the data was flushed"));
         contents.compactedTo(Math.min(contents.compactedTo(), end));
         checkpointing.write();
         contents.cutBegins();
-        cutFiles(segments, kept, place);
+        truncateFiles(segments, kept, point);
         syncer.makeCutDurable(remaining.last());
         contents.segments(remaining);
         contents.cutEnds();
         RecoveredLog replayed =
-                replayer.replay(remaining, begin, end, contents.tail().maxTimestampMillis());
+                replayer.replay(remaining, replayStart, end, contents.tail().maxTimestampMillis());
         contents.tail(replayed.tail());
         index.cut(end);
         return replayed.producers();
     }
 
-    private void cutFiles(SegmentList segments, int kept, LogTail place) throws IOException {
+    private void truncateFiles(SegmentList segments, int kept, LogTail point) throws IOException {
         for (int i = segments.all().size() - 1; i >= kept; i--) {
-            Segment gone = segments.all().get(i);
-            gone.file().discard();
-            services.openFiles().files().delete(gone.path());
+            Segment removed = segments.all().get(i);
+            removed.file().discard();
+            services.openFiles().files().delete(removed.path());
         }
         Segment last = segments.all().get(kept - 1);
         last.unseal();
-        if (place.segmentBaseOffset() == last.baseOffset()) {
-            last.truncate(place.positionBytes());
+        if (point.segmentBaseOffset() == last.baseOffset()) {
+            last.truncate(point.positionBytes());
         }
     }
 }

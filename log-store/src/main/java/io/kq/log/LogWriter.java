@@ -31,41 +31,50 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of a log at which it grows. One appender at a time by contract; the lock keeps apart the
- * appender and the background work that needs a consistent view, and is never held across an fsync.
+ * Appends batches to a log. It checks producer sequences, assigns offsets, rolls segments, and
+ * records what the {@link LogSyncer} has to sync. Consecutive batches that go into one segment with
+ * one write are called a <em>run</em>.
+ *
+ * <p>Appends run on the caller's thread, and the caller ensures that there is one at a time. The
+ * <em>append lock</em> excludes background work that needs a consistent view. Only a truncation or
+ * {@link #beginAt} holds it across an fsync.
  *
  * <p>Invariants: the tail is at the end of the active segment, and moves only under the lock. Each
  * batch starts at the log end offset, in the last batch's leader epoch or a later one.
  */
 final class LogWriter {
 
-    /** Told of what an append left to do. Under the log's lock; must not block. */
+    /**
+     * Is notified of the background work that an append causes. Runs under the append lock, and
+     * must not block.
+     */
     interface Listener {
-        /** The index has entries that are not in RocksDB. */
+        /** The index has new entries that are not in RocksDB yet. */
         void indexGrew();
 
-        /** There are bytes that are not on the disk. */
+        /** The log has this many bytes that are not synced yet. */
         void hasUnsynced(long unsyncedBytes);
 
-        /** A new segment was begun after {@code sealed}. */
+        /** A new segment was rolled after {@code sealed}. */
         void rolled(Segment sealed, Roll roll);
     }
 
     /**
-     * A new segment was begun.
+     * The result of rolling a new segment.
      *
-     * @param producers as of its start; of no use once the segment was cut off, even if there is
-     *     another one of the same offset then
+     * @param begun the new active segment
+     * @param producers the producer state at its start. It is invalid once that segment is
+     *     truncated away, even if another one gets the same base offset.
      */
     record Roll(Segment begun, ProducerSnapshot producers) {}
 
     /**
-     * What a sync has to do, taken over by the syncer.
+     * The work for one sync, which the syncer takes over.
      *
-     * @param end everything before it is in {@code segments} or was synced before
-     * @param directoryChanged files were made since the last sync
-     * @param startedMillis when the active segment's first batch came
-     * @param hasProducers a snapshot is needed to know the producers at {@code end}
+     * @param end everything before it is in {@code segments} or is already synced
+     * @param directoryChanged whether files were created or deleted since the last sync
+     * @param startedMillis when the active segment's first batch was appended
+     * @param hasProducers whether recovery needs a snapshot for the producer state at {@code end}
      */
     record Unsynced(
             LogTail end,
@@ -91,11 +100,14 @@ final class LogWriter {
     /** Bytes appended since the last sync. Guarded by {@link #lock}. */
     private long unsyncedBytes;
 
-    /** Files were made or deleted since the last sync. Guarded by {@link #lock}. */
+    /** Whether files were created or deleted since the last sync. Guarded by {@link #lock}. */
     private boolean directoryChanged;
 
-    /** Why nothing may be appended any more; null: it may. Moved under {@link #lock}. */
-    private volatile @Nullable RejectedException ended;
+    /**
+     * The error for appends once the log is closed, deleted or quarantined, or null before. Written
+     * under {@link #lock}.
+     */
+    private volatile @Nullable RejectedException closedError;
 
     LogWriter(
             Path directory,
@@ -115,11 +127,12 @@ final class LogWriter {
         this.producers =
                 new LogProducers(
                         lock, contents, services.producers().share(), recovered.producers());
-        // A process that was killed may have made files and not come to sync their directory.
+        // A killed process may have created files without syncing their directory.
         this.directoryChanged = recovered.segments().isEmpty() || !recovered.report().clean();
         LogTail durable = recovered.durable();
         for (Segment segment : recovered.segments().all()) {
-            // Even one that ends at the recovery point: what was cut off behind it may come back.
+            // This includes a segment that ends at the recovery point: data that was truncated
+            // after it could reappear until it is synced.
             if (segment.baseOffset() >= durable.segmentBaseOffset()
                     && !recovered.report().clean()) {
                 unsynced.add(segment);
@@ -136,7 +149,7 @@ final class LogWriter {
         return breaker;
     }
 
-    /** {@link PartitionLog#appendRun} */
+    /** Implements {@link PartitionLog#appendRun}. */
     List<AppendOutcome> appendRun(
             List<BatchBytes> batches,
             AppendOrigin origin,
@@ -150,9 +163,9 @@ final class LogWriter {
             requireOpen();
             LogTail tail = contents.tail();
             AppendChecks.requireEpoch(leaderEpoch, tail);
-            Optional<SequencedBatch> repeated = producers.table().judge(batch.header(), origin);
-            if (repeated.isPresent()) {
-                SequencedBatch first = repeated.get();
+            Optional<SequencedBatch> duplicate = producers.table().judge(batch.header(), origin);
+            if (duplicate.isPresent()) {
+                SequencedBatch first = duplicate.get();
                 return List.of(new AppendOutcome(first.baseOffset(), first.nextOffset(), true));
             }
             RunChoice.Rules rules = new AppendChecks.ClientRules(leaderEpoch, config, nowMillis);
@@ -171,7 +184,7 @@ final class LogWriter {
         }
     }
 
-    /** {@link TransactionLog#append} for a marker. */
+    /** Implements {@link TransactionLog#append} for a transaction marker. */
     AppendOutcome appendMarker(
             TransactionMarker marker,
             AppendOrigin origin,
@@ -180,7 +193,7 @@ final class LogWriter {
             long nowMillis) {
         lock.lock();
         try {
-            requireNotEnded();
+            requireNotClosed();
             services.disk().requireNotFailed();
             AppendChecks.requireEpoch(leaderEpoch, contents.tail());
             long offset = contents.tail().endOffset();
@@ -198,14 +211,14 @@ final class LogWriter {
         }
     }
 
-    /** {@link PartitionLog#appendAsFollower} */
+    /** Implements {@link PartitionLog#appendAsFollower}. */
     void appendAsFollower(List<BatchBytes> batches, LogConfig config, long nowMillis) {
         for (int from = 0; from < batches.size(); ) {
             from += appendStamped(batches.subList(from, batches.size()), config, nowMillis).size();
         }
     }
 
-    /** Appends as many batches as one write takes, at their own offsets, and returns them. */
+    /** Appends one run of batches that already have their offsets, and returns that run. */
     List<StampedBatch> appendStamped(List<BatchBytes> batches, LogConfig config, long nowMillis) {
         lock.lock();
         try {
@@ -219,7 +232,9 @@ final class LogWriter {
         }
     }
 
-    /** A run ends before a batch whose timestamp may roll the log. */
+    /**
+     * Selects the batches for one write. It stops before a batch whose timestamp may roll the log.
+     */
     private List<StampedBatch> chooseRun(
             List<BatchBytes> batches, LogConfig config, RunChoice.Rules rules) {
         int count = batches.size();
@@ -254,34 +269,36 @@ final class LogWriter {
     }
 
     private void requireOpen() {
-        requireNotEnded();
+        requireNotClosed();
         services.disk().requireWritable();
     }
 
-    private void requireNotEnded() {
+    private void requireNotClosed() {
         breaker.requireInService();
-        RejectedException why = ended;
-        if (why != null) {
-            throw why;
+        RejectedException rejection = closedError;
+        if (rejection != null) {
+            throw rejection;
         }
     }
 
     /**
-     * {@link PartitionLog#beginAt}
+     * Restarts an empty log at an offset, for {@link PartitionLog#beginAt}.
      *
-     * @param writtenDown makes the new start durable, so that no crash finds it without its segment
+     * @param writeCheckpoint makes the new start durable. It runs first, so that no crash leaves a
+     *     checkpoint that names the deleted segment.
      */
-    void beginAt(long offset, ProducerTable known, LogSyncer.Work writtenDown) throws IOException {
+    void beginAt(long offset, ProducerTable producerState, LogSyncer.Work writeCheckpoint)
+            throws IOException {
         lock.lock();
         try {
             requireOpen();
             AppendChecks.requireEmpty(contents, offset);
-            writtenDown.run();
+            writeCheckpoint.run();
             deleteEmptySegment();
             contents.segments(SegmentList.empty());
             contents.tail(LogTail.empty(offset));
             contents.logStartOffset(offset);
-            producers.replace(known);
+            producers.replace(producerState);
         } finally {
             lock.unlock();
         }
@@ -295,7 +312,7 @@ final class LogWriter {
         }
     }
 
-    /** Puts batches that follow each other into one segment by one write. */
+    /** Writes a run to one segment. A bug here takes the replica out of service. */
     private void write(List<StampedBatch> run, LogConfig config, long nowMillis) {
         try {
             checkLockHeld();
@@ -313,7 +330,7 @@ final class LogWriter {
         } else {
             services.space().requireRoom(bytes);
         }
-        Segment active = activeFor(run.get(0).header(), bytes, config, nowMillis);
+        Segment active = maybeRoll(run.get(0).header(), bytes, config, nowMillis);
         contents.tail().checkAtEndOf(active);
         boolean synced = config.flush() == LogConfig.Flush.FSYNC;
         blocks.beforeAppend(
@@ -322,9 +339,10 @@ final class LogWriter {
         try {
             active.append(run, nowMillis, services.takenBytes().get());
         } catch (IOException e) {
-            RejectedException why = writeFailed(active, e);
-            // Of several, the first may be whole in the file, and a crash may bring them back.
-            throw run.size() > 1 ? why.indefinite() : why;
+            RejectedException rejection = writeFailed(active, e);
+            // The first of several batches may be complete in the file and reappear after a crash,
+            // so the outcome is unknown.
+            throw run.size() > 1 ? rejection.indefinite() : rejection;
         }
         boolean indexGrew = false;
         for (int i = 0; i < run.size(); i++) {
@@ -338,7 +356,7 @@ final class LogWriter {
         }
     }
 
-    /** Moves the log's end behind a batch that is in the file; whether the index grew by it. */
+    /** Indexes a written batch and advances the log end past it. Returns whether the index grew. */
     private boolean noteAppended(RecordBatchHeader header, Segment active) {
         LogTail before = contents.tail();
         long mark = services.takenBytes().getAndAdd(header.sizeBytes());
@@ -361,9 +379,10 @@ final class LogWriter {
     }
 
     /**
-     * After a failed write the file may hold any part of the batch behind the log's end. It is cut
-     * back, so that the next write begins where this one did; if that fails too the file is left
-     * alone for ever, and recovery cuts it. Either way nobody was told of the batch.
+     * Cleans up after a failed write, which may have left any part of its bytes after the log end.
+     * The file is truncated, so that the next write starts at the same position. If that fails too,
+     * the directory accepts no more writes, and recovery truncates the file. In both cases the
+     * batch was never acknowledged or visible to readers.
      */
     private RejectedException writeFailed(Segment active, IOException cause) {
         contents.recentBytes().clear();
@@ -378,12 +397,13 @@ final class LogWriter {
                                     active.path(),
                                     new IOException("truncation failed", e)));
         }
-        // Until that is synced, a power cut may bring the part back, before a later segment.
+        // Until the truncation is synced, a power loss could restore the fragment in front of a
+        // later segment.
         markUnsynced(active);
         return services.disk().failed(StorageFaultException.of("append to", active.path(), cause));
     }
 
-    private Segment activeFor(
+    private Segment maybeRoll(
             RecordBatchHeader first, int runBytes, LogConfig config, long nowMillis) {
         SegmentList segments = contents.segments();
         RollPolicy policy = new RollPolicy(config.segmentBytes(), config.segmentAge());
@@ -396,7 +416,7 @@ final class LogWriter {
         return rolls ? roll(nowMillis).begun() : segments.last();
     }
 
-    /** Seals the active segment, if there is one, and begins the next. */
+    /** Seals the active segment, if there is one, and creates the next. */
     private Roll roll(long nowMillis) {
         checkLockHeld();
         SegmentList segments = contents.segments();
@@ -422,10 +442,10 @@ final class LogWriter {
     }
 
     /**
-     * Begins a new segment because everything in the active one is to go.
+     * Rolls a new segment, so that retention or compaction can process the active one.
      *
-     * @param logEndOffset up to which that was decided
-     * @return empty if something was appended since, then nothing happens
+     * @param logEndOffset the log end offset on which the caller based that decision
+     * @return empty, without rolling, if the log end offset has changed since
      */
     Optional<Roll> rollAt(long logEndOffset, long nowMillis) {
         lock.lock();
@@ -442,7 +462,7 @@ final class LogWriter {
         }
     }
 
-    /** Takes the first {@code count} segments out of sight and moves the log's start. */
+    /** Advances the log start offset, and hides the first {@code count} segments from readers. */
     void dropFirst(int count, long logStartOffset) {
         lock.lock();
         try {
@@ -453,7 +473,7 @@ final class LogWriter {
         }
     }
 
-    /** Puts {@code compacted} in place of {@code count} segments, from the one at {@code first}. */
+    /** Replaces {@code count} segments, from index {@code first}, by {@code compacted}. */
     void replace(int first, int count, Segment compacted) {
         lock.lock();
         try {
@@ -463,30 +483,30 @@ final class LogWriter {
         }
     }
 
-    /** The index exchanges what it has of segments that were replaced. Blocking. */
+    /** Rebuilds the index entries of a range that compaction has rewritten. Blocking. */
     void indexReplaced(ReplacedRange range) throws IOException {
         index.segmentsReplaced(range);
     }
 
-    /** Whether the log is not closed, deleted or in quarantine. */
+    /** Whether the log is not closed, deleted or quarantined. */
     boolean isOpen() {
-        return ended == null;
+        return closedError == null;
     }
 
-    /** The index may drop what it has of the segments before {@code startOffset}. Blocking. */
+    /** Deletes the index entries of the segments before {@code startOffset}. Blocking. */
     void forgetIndexBelow(long startOffset) {
         index.forgetBelow(startOffset);
     }
 
-    /** Hands over what has to be synced; from now on it is the caller's to do it. */
+    /** Returns the unsynced work and clears it. The caller must then sync it. */
     Unsynced takeUnsynced() {
         lock.lock();
         try {
             SegmentList segments = contents.segments();
-            // A segment whose first write failed has nothing to sync, but the recovery point names
-            // it.
+            // A segment whose first write failed has no data to sync, but the recovery point names
+            // it, so its directory entry must be synced.
             boolean syncsDirectory = directoryChanged && !segments.isEmpty();
-            Unsynced taken =
+            Unsynced work =
                     new Unsynced(
                             contents.tail(),
                             unsynced,
@@ -496,15 +516,13 @@ final class LogWriter {
             unsynced = new ArrayList<>();
             unsyncedBytes = 0;
             directoryChanged &= !syncsDirectory;
-            return taken;
+            return work;
         } finally {
             lock.unlock();
         }
     }
 
-    /**
-     * Runs {@code cut} with appends held off; it replaces the contents and answers the producers.
-     */
+    /** Runs a truncation under the append lock, and installs the producer state that it returns. */
     void whileHeld(Cut cut) throws IOException {
         lock.lock();
         try {
@@ -522,16 +540,16 @@ final class LogWriter {
         }
     }
 
-    /** A change of the log's end that is not an append. */
+    /** Truncates the log's contents, and returns the producer state at the new end. */
     interface Cut {
         ProducerTable run() throws IOException;
     }
 
-    /** Ends appends; they are answered with {@code answer} from now on. */
-    void end(RejectedException answer) {
+    /** Rejects all further appends with the given error. */
+    void end(RejectedException error) {
         lock.lock();
         try {
-            ended = answer;
+            closedError = error;
             producers.release();
             blocks.end();
         } finally {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a leader appends to a mirror topic. Any record of its own would take an offset of the
- * source's.
+ * The rules for a leader's appends to a mirror topic. A locally written record would take an offset
+ * that belongs to a record of the source. Runs under the partition's lock.
  */
 record MirrorAppends(LogWriter writer, LogContents contents, LogConfig config) {
 

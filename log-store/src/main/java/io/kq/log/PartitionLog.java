@@ -18,24 +18,27 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The log of one partition replica: batches at consecutive offsets. {@link #append}, {@link
- * #appendAsFollower}, {@link #beginAt} and {@link #truncateTo} run under the lock of the caller
- * that owns the partition; everything else on any thread at any time, also beside an append.
+ * The log of one partition replica: record batches at consecutive offsets, like Kafka's {@code
+ * UnifiedLog}. It does not track the high watermark, so callers pass that as an upper bound.
+ *
+ * <p>The caller must hold the partition's lock for {@link #append}, {@link #appendAsFollower},
+ * {@link #beginAt} and {@link #truncateTo}. All other methods may be called on any thread,
+ * concurrently with appends.
  */
 public interface PartitionLog {
 
     TopicIdPartition partition();
 
-    /** Offset of the first record that still exists here. A remote tier may have earlier ones. */
+    /** The offset of the first record in the local log. A remote tier may have earlier ones. */
     long logStartOffset();
 
-    /** Offset that the next record gets (exclusive end). */
+    /** The offset that the next record will get. */
     long logEndOffset();
 
-    /** Epoch of the last batch, -1 if there is none. */
+    /** The leader epoch of the last batch, or -1 if there is none. */
     int lastLeaderEpoch();
 
-    /** Bytes of all segments. */
+    /** The total size of the segments. */
     long sizeBytes();
 
     /**
@@ -45,51 +48,51 @@ public interface PartitionLog {
      */
     long bytesFrom(long offset);
 
-    /** What was found and done when this log was opened. */
+    /** What recovery found and did when this log was opened. */
     RecoveryReport recovery();
 
     /**
-     * What was found damaged in this log since it was opened: it takes no more appends, and after a
-     * restart it is not opened any more, until it is fetched anew. What is whole can still be read.
-     * Empty: nothing.
+     * The corruption that was found since the log was opened, if any. A corrupt log rejects
+     * appends, and after a restart it does not open until it is fetched again. Its intact batches
+     * stay readable.
      */
     Optional<Damage> damage();
 
     /**
-     * Whether it takes appends now: it is open and whole, and its directory takes writes. Never
-     * blocks.
+     * Whether appends are accepted: the log is open and intact, and its directory is writable.
+     * Never blocks.
      */
     boolean isWritable();
 
-    /** Begins a check of the files, from the segment that has this offset. */
+    /** Starts a scrubber scan, from the segment that contains this offset. */
     LogScan scan(long fromOffset);
 
-    /** Takes the replica out of service after a bug. */
+    /** The circuit breaker that takes the replica out of service after a bug. */
     LogBreaker breaker();
 
-    /** Takes new settings; they hold from the next append on. */
+    /** Applies new settings, from the next append on. */
     void configure(LogConfig config);
 
-    /** Its markers, last stable offset and aborted transactions. */
+    /** The log's transaction markers, last stable offset and aborted transactions. */
     TransactionLog transactions();
 
-    /** Which history of the partition it belongs to. */
+    /** Records which history of the partition this log belongs to. */
     LogHistory history();
 
-    /** What tiered storage needs of it. */
+    /** The operations for tiered storage. */
     LogTiering tiering();
 
     /** Validates and rewrites batches by the current settings, before they are appended. */
     BatchValidator validator();
 
     /**
-     * Checks a batch (structure, CRC, size, producer sequence), stamps offset and leader epoch, and
-     * writes it to the active segment. A retry of one of the producer's last five batches is
-     * answered with the offsets it got then, and nothing is written. It is in the page cache when
-     * this returns; {@link #whenDurable} tells when it is on the disk.
+     * Appends a batch as leader. It checks the structure, CRC, size and producer sequence, assigns
+     * the offset and leader epoch, and writes the batch to the active segment. A retry of one of
+     * the producer's last five batches returns the original offsets and writes nothing. On return
+     * the batch is in the page cache; {@link #whenDurable} waits until it is on disk.
      *
-     * @param batch valid during the call only
-     * @param nowMillis wall clock, for rolling by time and producer expiry
+     * @param batch needs to stay valid only during the call
+     * @param nowMillis the wall clock, for time-based rolling and producer expiry
      * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, MESSAGE_TOO_LARGE,
      *     UNSUPPORTED_COMPRESSION, OUT_OF_ORDER_SEQUENCE, FENCED_PRODUCER_EPOCH,
      *     FENCED_LEADER_EPOCH, INVALID_TXN_STATE, INVALID_ARGUMENT, DISK_FULL, STORAGE_FAULT;
@@ -100,27 +103,27 @@ public interface PartitionLog {
     }
 
     /**
-     * {@link #append} for the first of these, and for as many behind it as can go in the same
-     * write: the next ones of the same producer, against which nothing speaks.
+     * Appends the first batch as {@link #append} does, and with it the following valid batches of
+     * the same producer that fit into the same write.
      *
-     * @return one for each that was taken, at least one; the others are to be offered again
-     * @throws io.kq.protocol.RejectedException as {@link #append}, for the first; nothing was
-     *     appended. Not definite if a write of several failed: after a crash any of them may be in
-     *     the log
+     * @return one outcome for each appended batch, at least one. The caller submits the rest again.
+     * @throws io.kq.protocol.RejectedException as {@link #append}, for the first batch; nothing was
+     *     appended. If a write of several batches failed, the error is indefinite: any of them may
+     *     be in the log after a crash.
      */
     List<AppendOutcome> appendRun(List<BatchBytes> batches, int leaderEpoch, long nowMillis);
 
     /**
-     * Appends batches as the leader stamped them, in as few writes as can be: offset, epoch and
-     * bytes stay, the producer's sequence is remembered without being judged. A batch that only
-     * stands for offsets without records may begin before the log's end: the part behind it is
-     * appended.
+     * Appends batches from the leader unchanged, in as few writes as possible. Producer sequences
+     * are recorded but not checked. A placeholder, which covers offsets whose records compaction
+     * has removed, may start before the log end: only its remainder is appended.
      *
-     * @param batches valid during the call only
-     * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, OFFSET_OUT_OF_RANGE if one does not
-     *     follow the log end, FENCED_LEADER_EPOCH if its epoch is older than the last one's: those
-     *     before it were appended. DISK_FULL, STORAGE_FAULT: the log's end says which were.
-     *     INVALID_TXN_STATE: the leader has removed a marker that this log may need
+     * @param batches need to stay valid only during the call
+     * @throws io.kq.protocol.RejectedException CORRUPT_BATCH, OFFSET_OUT_OF_RANGE if a batch does
+     *     not start at the log end, or FENCED_LEADER_EPOCH if its epoch is older than the last
+     *     batch's; the batches before it were appended. After DISK_FULL or STORAGE_FAULT, the log
+     *     end offset shows which were. INVALID_TXN_STATE if the leader has removed a marker that
+     *     this log may need.
      */
     void appendAsFollower(List<BatchBytes> batches, long nowMillis);
 
@@ -132,42 +135,42 @@ public interface PartitionLog {
         return config().compacted();
     }
 
-    /** The mirror state by which it admits appends now. */
+    /** The mirror state that currently decides which appends are accepted. */
     default Optional<MirroredTopic> mirror() {
         return config().mirror();
     }
 
     /**
-     * Begins an empty log at an offset other than its end, for a follower whose leader has nothing
-     * of before. Durable when this returns; after a crash it begins there or where it did.
-     * Blocking.
+     * Restarts an empty log at a later offset, for a follower whose leader has no earlier records.
+     * The change is durable on return, and atomic in a crash. Blocking.
      *
      * @throws io.kq.protocol.RejectedException OFFSET_OUT_OF_RANGE if the log is not empty, or ends
-     *     after it; STORAGE_FAULT, DISK_FULL
+     *     after that offset; STORAGE_FAULT, DISK_FULL
      */
     void beginAt(long startOffset);
 
     /**
-     * Whole batches from the one that contains {@code fromOffset}, up to {@code maxBytes} but at
-     * least one batch, none of which ends after {@code upperBound}. Empty if {@code fromOffset >=
-     * upperBound}. May end earlier than the bounds ask, at the end of a segment for example. Looks
-     * into files, so it may block unless {@link #isHot}.
+     * Returns whole batches, from the one that contains {@code fromOffset}. They total at most
+     * {@code maxBytes}, unless the first alone is larger, and none ends after {@code upperBound}.
+     * The slice is empty if {@code fromOffset >= upperBound}, and may stop short of the limits, for
+     * example at the end of a segment. May block on files unless {@link #isHot}.
      *
-     * @param upperBound exclusive: the high watermark for consumers, the log end for replicas
+     * @param upperBound exclusive: the high watermark for consumers, the log end offset for
+     *     followers
      * @throws io.kq.protocol.RejectedException OFFSET_OUT_OF_RANGE (metadata log_start, log_end),
      *     STORAGE_FAULT
      */
     LogSlice read(long fromOffset, long upperBound, int maxBytes);
 
     /**
-     * Whether {@link #read} from this offset finds everything in memory and page cache: it was
-     * appended a short while ago, or there is nothing yet. Never blocks.
+     * Whether a {@link #read} from this offset is expected to need only memory and the page cache,
+     * because the offset was appended recently or is at the log end. Never blocks.
      */
     boolean isHot(long fromOffset);
 
     /**
-     * The first record at or after {@code timestampMillis} and below {@code upperBound}; the
-     * record, not its batch. Blocking.
+     * Finds the first record, not just its batch, below {@code upperBound} whose timestamp is at
+     * least {@code timestampMillis}. Blocking.
      */
     Optional<TimestampAndOffset> findByTimestamp(long timestampMillis, long upperBound);
 
@@ -190,67 +193,68 @@ public interface PartitionLog {
     Map<Long, ProducerState> producers();
 
     /**
-     * The end of {@code leaderEpoch} in this log, for truncation by epochs (KIP-101, KIP-279): the
-     * largest epoch here that is not larger than it, and the offset at which that epoch ends. Epoch
-     * -1 with the log start if all epochs here are larger.
+     * Finds the largest leader epoch in this log that is at most {@code leaderEpoch}, and its end
+     * offset, for truncation by epoch (KIP-101, KIP-279). If all epochs here are larger, returns
+     * epoch -1 and the log start offset.
      */
     EpochEnd endOffsetForEpoch(int leaderEpoch);
 
     /**
-     * Cuts everything from {@code endOffset} on, which must be the start of a batch or the log end;
-     * nothing if the log ends before it. Where compaction left no record, it cuts from the start of
-     * the batch that stands for the offset, and a log start inside that batch moves there.
-     * Blocking.
+     * Removes all records from {@code endOffset} on, which must be the start of a batch. Does
+     * nothing at or beyond the log end. If the offset is inside a placeholder batch, the whole
+     * placeholder is removed, and a log start offset inside it moves back to its start. Blocking.
      *
-     * @throws io.kq.protocol.RejectedException STORAGE_FAULT, INVALID_ARGUMENT if it is inside a
-     *     batch
+     * @throws io.kq.protocol.RejectedException STORAGE_FAULT; INVALID_ARGUMENT if the offset is
+     *     inside any other batch
      */
     void truncateTo(long endOffset);
 
     /**
-     * Deletes the oldest segments as far as {@code policy} says, and moves the log start to what is
-     * left. A segment may stay a while longer, until what it tells of producers is kept elsewhere.
-     * A crash at any point leaves the log as it was or as it is after. Blocking; also beside
-     * appends.
+     * Applies retention: deletes the oldest segments that {@code policy} allows, and advances the
+     * log start offset. A segment stays until the next one has its producer snapshot. The change is
+     * atomic in a crash. Blocking; appends continue.
      *
-     * @param upperBound the high watermark: nothing above it goes
-     * @param nowMillis wall clock
-     * @return the log start
+     * @param upperBound the high watermark; nothing above it is deleted
+     * @param nowMillis the wall clock
+     * @return the log start offset
      * @throws io.kq.protocol.RejectedException STORAGE_FAULT, DISK_FULL: the log start did not move
      */
     long retain(RetentionPolicy policy, long upperBound, long nowMillis);
 
     /**
-     * Moves the log start to {@code beforeOffset}, durably, and deletes the segments wholly below.
-     * Does nothing if it is there or higher already. Blocking; also beside appends.
+     * Durably advances the log start offset to {@code beforeOffset}, and deletes the segments
+     * entirely below it. Does nothing if the log already starts there or later. Blocking; appends
+     * continue.
      *
-     * @param beforeOffset at most the high watermark, which the caller sees to
-     * @return the log start
+     * @param beforeOffset the caller ensures that it is at most the high watermark
+     * @return the log start offset
      * @throws io.kq.protocol.RejectedException OFFSET_OUT_OF_RANGE above the log end;
      *     STORAGE_FAULT, DISK_FULL: the log start did not move
      */
     long deleteRecords(long beforeOffset);
 
     /**
-     * What {@link #compact} would look at now; empty if it is not worth it yet. May read from files
-     * where the policy depends on the time of records.
+     * Returns the range that {@link #compact} would clean now, or empty if no pass is due. May read
+     * files if the policy depends on record timestamps.
      *
      * @param upperBound the high watermark
-     * @param nowMillis wall clock
+     * @param nowMillis the wall clock
      */
     Optional<DirtyRange> dirtyRange(CompactionPolicy policy, long upperBound, long nowMillis);
 
     /**
-     * Removes records that a later one with the same key supersedes, aborted records, and
-     * tombstones and markers whose time is over, from sealed segments. Offsets, order, leader
-     * epochs and what is known of producers stay; offsets of which no record is left are covered by
-     * batches without records. A crash at any point leaves each segment as it was or as it is
-     * after. Blocking, for as long as the throttle wants; also beside appends. One pass at a time:
-     * another waits for it.
+     * Compacts the sealed segments. It removes superseded records, aborted records, and expired
+     * tombstones and markers. Offsets, order, leader epochs and producer state are preserved, and
+     * empty placeholder batches cover the offsets that have no records left. Each segment is
+     * replaced atomically, also in a crash.
      *
-     * @param upperBound the high watermark: only records below its last stable offset are looked at
-     * @param nowMillis wall clock
-     * @return what was done; empty if it was not worth it
+     * <p>Blocks for as long as the throttle requires; appends continue. A second call waits for the
+     * running pass.
+     *
+     * @param upperBound the high watermark; only records below its last stable offset are
+     *     considered
+     * @param nowMillis the wall clock
+     * @return what the pass did, or empty if none was due
      * @throws io.kq.protocol.RejectedException STORAGE_FAULT; DISK_FULL if there is no room for new
      *     segments beside those that they replace
      */
@@ -258,32 +262,34 @@ public interface PartitionLog {
             CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis);
 
     /**
-     * Everything below is on the disk: survives a power cut. Never above the log end. Moved by the
-     * store's own threads.
+     * The offset below which all records are synced, and survive a power loss. It never exceeds the
+     * log end offset. The store's own threads advance it.
      */
     long durableEndOffset();
 
     /**
-     * Completes when {@link #durableEndOffset} has reached {@code endOffset}, on the store's
-     * flusher thread, or at once if it has already. One fsync serves all who wait. Fails with a
-     * {@link io.kq.protocol.RejectedException} (STORAGE_FAULT, not definite) if the fsync failed or
-     * the log was deleted: the records may or may not survive, and the directory takes no more
-     * writes. Also fails if the log is, or has just been, truncated below {@code endOffset}. Never
-     * blocks.
+     * Returns a future that completes when {@link #durableEndOffset} has reached {@code endOffset}:
+     * at once, or on the thread that syncs, normally the store's flusher. Concurrent waiters share
+     * one fsync. Never blocks.
+     *
+     * <p>The future fails with an indefinite {@link io.kq.protocol.RejectedException} if the fsync
+     * failed or the log was deleted, so the records may or may not survive. A failed fsync gives
+     * STORAGE_FAULT, and the directory accepts no more writes. The future also fails if the log is,
+     * or has just been, truncated below {@code endOffset}.
      */
     CompletableFuture<Void> whenDurable(long endOffset);
 
-    /** Makes all that was appended durable. Blocking. */
+    /** Makes everything appended so far durable. Blocking. */
     void flush();
 
     /**
-     * What an append did.
+     * The result of appending one batch.
      *
-     * @param baseOffset of the batch's first record
-     * @param nextOffset after its last record
-     * @param duplicate it had been appended before; nothing was written
-     * @param appendTimeMillis the timestamp that the log gave its records; -1 for create times and
-     *     for a duplicate
+     * @param baseOffset the offset of its first record
+     * @param nextOffset the offset after its last record
+     * @param duplicate whether it had been appended before, so that nothing was written
+     * @param appendTimeMillis the log append time of its records; -1 for create times and for a
+     *     duplicate
      */
     record AppendOutcome(
             long baseOffset, long nextOffset, boolean duplicate, long appendTimeMillis) {
@@ -294,13 +300,13 @@ public interface PartitionLog {
         }
     }
 
-    /** A record's place in time and in the log. */
+    /** A record's timestamp and offset. */
     record TimestampAndOffset(long timestampMillis, long offset) {}
 
     /**
-     * Where an epoch ends.
+     * The end of a leader epoch.
      *
-     * @param leaderEpoch -1: none
+     * @param leaderEpoch -1 if there is none
      * @param endOffset exclusive
      */
     record EpochEnd(int leaderEpoch, long endOffset) {}

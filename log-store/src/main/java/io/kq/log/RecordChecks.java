@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What each record of a producer's batch must satisfy. Pure. */
+/** Validates the individual records of a producer's batch. Stateless. */
 final class RecordChecks {
 
     /** With more invalid records than this, the error lists none and applies to all. */
@@ -21,7 +21,7 @@ final class RecordChecks {
             Integer.parseInt(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.defaultValue());
 
     /**
-     * What the records of a valid batch are like.
+     * A summary of a valid batch's records.
      *
      * @param maxTimestamp the largest create time, at least -1
      * @param inSequence whether the offset deltas count from 0

@@ -41,12 +41,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log of one partition in its directory: puts the rooms together. {@link LogWriter} is its end
- * that grows, {@link LogReader} finds batches, {@link LogSyncer} brings it to the disk, {@link
- * PartitionIndex} is rebuilt from it when needed.
+ * The {@link PartitionLog} of one partition directory. It wires the log's components together and
+ * delegates to them: {@link LogWriter} appends, {@link LogReader} locates batches, {@link
+ * LogSyncer} fsyncs, {@link LogHead} applies retention, and {@link LogCompactor} compacts. The
+ * {@link PartitionIndex} is rebuilt from the segments when necessary.
  *
- * <p>Invariants: a read ends at or before its upper bound. A truncation holds the syncer's lock and
- * then the writer's, and leaves {@code durable end <= log end}.
+ * <p>Calls run on the caller's thread, as the interface specifies. Indexing, periodic syncs and the
+ * producer snapshot after a roll run on the directory's background thread.
+ *
+ * <p>Invariants: a read ends at or before its upper bound. A truncation takes the sync lock and
+ * then the append lock, and leaves {@code durable end <= log end}.
  */
 final class ReplicaLog implements PartitionLog {
 
@@ -70,20 +74,20 @@ final class ReplicaLog implements PartitionLog {
     private final LogCompactor compactor;
     private final ReplicaTransactions transactions;
 
-    /** The store's whole checkpoint is written; before a cut. */
+    /** Writes the whole directory's checkpoint, which a truncation must do first. */
     private final Checkpointing checkpointing;
 
     /** Settings for the next append. */
     private volatile LogConfig config;
 
-    /** Why there is nothing to read or write any more; null while open. */
-    private volatile @Nullable RejectedException ended;
+    /** The error with which the log was closed or deleted. Null while it is open. */
+    private volatile @Nullable RejectedException closedError;
 
     private final AtomicBoolean syncQueued = new AtomicBoolean();
     private final AtomicBoolean syncUrgent = new AtomicBoolean();
     private final AtomicBoolean indexQueued = new AtomicBoolean();
 
-    /** Writes down the recovery points of all logs of the directory, durably. */
+    /** Durably writes the checkpoint with the recovery points of all logs in the directory. */
     interface Checkpointing {
         void write() throws IOException;
     }
@@ -157,7 +161,7 @@ final class ReplicaLog implements PartitionLog {
         return properties.partition();
     }
 
-    /** Under which its rows stand in the index. */
+    /** The key prefix of this log's rows in the index. */
     int indexId() {
         return properties.indexId();
     }
@@ -197,8 +201,8 @@ final class ReplicaLog implements PartitionLog {
     }
 
     @Override
-    public void configure(LogConfig replaced) {
-        config = replaced;
+    public void configure(LogConfig newConfig) {
+        config = newConfig;
     }
 
     @Override
@@ -282,7 +286,7 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public boolean isWritable() {
-        return ended == null
+        return closedError == null
                 && !breaker().isTripped()
                 && services.disk().current() == DiskHealth.WRITABLE
                 && damage().isEmpty();
@@ -369,27 +373,27 @@ final class ReplicaLog implements PartitionLog {
     }
 
     private RejectedException abandonAfter(StorageFaultException fault) {
-        RejectedException answer = services.disk().failed(fault);
-        abandon(answer);
-        return answer;
+        RejectedException error = services.disk().failed(fault);
+        abandon(error);
+        return error;
     }
 
     private ProducerTable cutTo(long endOffset) throws IOException {
         syncer.checkLockHeld();
         writer.checkLockHeld();
-        LogTail place = lookups.batchStartingAt(endOffset, partition());
+        LogTail point = lookups.batchStartingAt(endOffset, partition());
         try {
             flushSchedule.onTruncated();
             ProducerTable producers =
                     new LogTruncation(directory, services, contents, syncer, index, checkpointing)
-                            .cutAt(place);
+                            .cutAt(point);
             Invariant.checkOrder(
                     durableEndOffset(), logEndOffset(), "durable end <= log end", directory);
             return producers;
         } catch (DamagedLogException e) {
-            RejectedException refusal = reads.damaged(e.damage());
-            abandon(refusal);
-            throw refusal;
+            RejectedException rejection = reads.damaged(e.damage());
+            abandon(rejection);
+            throw rejection;
         }
     }
 
@@ -408,16 +412,16 @@ final class ReplicaLog implements PartitionLog {
         syncer.sync();
     }
 
-    /** What may be written down of this log now. */
+    /** Returns the log's current entry for the checkpoint file. */
     PartitionCheckpoint checkpoint() {
         return syncer.checkpoint();
     }
 
-    /** Brings the index up to the log's end. Background thread. */
+    /** Brings the index up to the log end. Runs on the background thread. */
     void drainIndex() {
         indexQueued.set(false);
         services.indexStore().renewIfBroken();
-        if (ended != null) {
+        if (closedError != null) {
             return;
         }
         try {
@@ -431,11 +435,14 @@ final class ReplicaLog implements PartitionLog {
         }
     }
 
-    /** Moves the recovery point on. Background thread. */
+    /**
+     * Expires idle producers, and syncs to advance the recovery point. Runs on the background
+     * thread.
+     */
     void syncInBackground() {
         syncQueued.set(false);
         syncUrgent.set(false);
-        if (ended != null) {
+        if (closedError != null) {
             return;
         }
         writer.producers()
@@ -443,50 +450,51 @@ final class ReplicaLog implements PartitionLog {
         syncer.syncForNobody();
     }
 
-    private void keepProducers(LogWriter.Roll roll) {
-        if (ended != null) {
+    private void snapshotProducers(LogWriter.Roll roll) {
+        if (closedError != null) {
             return;
         }
         try {
             syncer.syncAndKeep(roll);
         } catch (IOException e) {
             services.disk().failed(StorageFaultException.of("write to", directory, e));
-        } catch (RejectedException answered) {
-            LOG.warn("Sync failed partition={} reason={}", partition(), answered.getMessage());
+        } catch (RejectedException failure) {
+            LOG.warn("Sync failed partition={} reason={}", partition(), failure.getMessage());
         }
     }
 
     /**
-     * Ends appends, syncs, and leaves behind what the next opening needs.
+     * Stops appends, syncs, and saves the producer snapshot and index rows for the next start.
      *
-     * @throws RejectedException if the sync failed: then this was no clean stop
+     * @throws RejectedException if the sync failed, which makes the shutdown unclean
      */
     void closeCleanly() throws IOException {
-        RejectedException answer =
+        RejectedException error =
                 new RejectedException(
                         ErrorCode.NOT_READY, "the log of " + partition() + " is closed");
-        writer.end(answer);
+        writer.end(error);
         try {
             syncer.syncAtCleanStop();
             index.drain();
         } catch (DamagedLogException e) {
-            // Seen while the index was made; everything appended is on the disk nevertheless.
+            // Indexing found corruption, but everything appended is synced, so the shutdown is
+            // clean.
             RejectedException unused = reads.damaged(e.damage());
         } finally {
-            end(answer);
+            end(error);
         }
     }
 
-    /** Ends everything at once: the log is deleted, or its directory failed. */
-    void abandon(RejectedException answer) {
-        writer.end(answer);
-        end(answer);
+    /** Closes the log without syncing, because it was deleted or a truncation failed. */
+    void abandon(RejectedException error) {
+        writer.end(error);
+        end(error);
     }
 
-    private void end(RejectedException answer) {
-        ended = answer;
-        reads.end(answer);
-        syncer.end(answer);
+    private void end(RejectedException error) {
+        closedError = error;
+        reads.end(error);
+        syncer.end(error);
         contents.segments().all().forEach(segment -> segment.file().discard());
     }
 
@@ -526,7 +534,7 @@ final class ReplicaLog implements PartitionLog {
         @Override
         public void rolled(Segment sealed, LogWriter.Roll roll) {
             transactions.aborted().sealed(sealed, roll.producers().transactions());
-            services.housekeeping().later(() -> keepProducers(roll));
+            services.housekeeping().later(() -> snapshotProducers(roll));
         }
     }
 }

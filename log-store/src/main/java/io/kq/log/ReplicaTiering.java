@@ -16,10 +16,13 @@ import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
 
-/** The {@link LogTiering} of a {@link ReplicaLog}. */
+/**
+ * The {@link LogTiering} of a {@link ReplicaLog}. It derives the producer state at an offset by
+ * replaying batch headers from the nearest snapshot. Thread-safe.
+ */
 final class ReplicaTiering implements LogTiering {
 
-    /** A snapshot with so many fits into one message between nodes. */
+    /** A snapshot with this many producers fits into one message between nodes. */
     private static final int PRODUCERS_MAX = 20_000;
 
     private final LogContents contents;
@@ -31,10 +34,10 @@ final class ReplicaTiering implements LogTiering {
     private final StoreServices services;
 
     /** The last result, from which the next upload from the same segment continues. */
-    private volatile SoftReference<Known> last = new SoftReference<>(null);
+    private volatile SoftReference<ReplayPoint> last = new SoftReference<>(null);
 
-    /** The producers before the batch at a position. */
-    private record Known(
+    /** The producer state before the batch at a position in a segment. */
+    private record ReplayPoint(
             Segment segment, int cutCount, long position, ProducerSnapshot producers) {}
 
     ReplicaTiering(
@@ -77,22 +80,27 @@ final class ReplicaTiering implements LogTiering {
     }
 
     private Optional<ProducerTable> replay(long offset) throws IOException {
-        int cuts = contents.cutCount();
+        int truncationsAtStart = contents.cutCount();
         SegmentList segments = contents.segments();
         int target = segments.floorIndex(offset);
         if (target < 0 || offset > contents.tail().endOffset()) {
             return Optional.empty();
         }
         int index = target;
-        Optional<Known> known = knownIn(segments.all().get(index), cuts, offset);
+        Optional<ReplayPoint> known =
+                replayPointIn(segments.all().get(index), truncationsAtStart, offset);
         while (known.isEmpty() && index > 0) {
-            known = knownIn(segments.all().get(--index), cuts, offset);
+            known = replayPointIn(segments.all().get(--index), truncationsAtStart, offset);
         }
         Segment first = segments.all().get(index);
-        Known at = known.orElseGet(() -> new Known(first, cuts, 0, blankAt(first.baseOffset())));
+        ReplayPoint at =
+                known.orElseGet(
+                        () ->
+                                new ReplayPoint(
+                                        first, truncationsAtStart, 0, blankAt(first.baseOffset())));
         at = advance(at, offset);
         for (Segment next : segments.all().subList(index + 1, target + 1)) {
-            at = advance(new Known(next, cuts, 0, at.producers()), offset);
+            at = advance(new ReplayPoint(next, truncationsAtStart, 0, at.producers()), offset);
         }
         last = new SoftReference<>(at);
         return Optional.of(ProducerTable.from(at.producers()));
@@ -102,20 +110,21 @@ final class ReplicaTiering implements LogTiering {
         return offset == 0 ? new ProducerTable().snapshot(0) : ProducerSnapshot.unknownAt(offset);
     }
 
-    private Optional<Known> knownIn(Segment segment, int cuts, long offset) throws IOException {
-        Known cached = last.get();
+    private Optional<ReplayPoint> replayPointIn(
+            Segment segment, int truncationsAtStart, long offset) throws IOException {
+        ReplayPoint cached = last.get();
         if (cached != null
                 && cached.segment().equals(segment)
-                && cached.cutCount() == cuts
+                && cached.cutCount() == truncationsAtStart
                 && cached.producers().offset() <= offset) {
             return Optional.of(cached);
         }
         return syncer.producersAt(segment.baseOffset())
-                .map(kept -> new Known(segment, cuts, 0, kept));
+                .map(saved -> new ReplayPoint(segment, truncationsAtStart, 0, saved));
     }
 
     /** Applies the segment's further batches that end at or before the offset. */
-    private Known advance(Known from, long offset) throws IOException {
+    private ReplayPoint advance(ReplayPoint from, long offset) throws IOException {
         Segment segment = from.segment();
         ProducerTable table = ProducerTable.from(from.producers());
         long nowMillis = services.clock().epochMillis();
@@ -153,7 +162,7 @@ final class ReplicaTiering implements LogTiering {
             segment.file().unpin();
         }
         table.onSegmentStart(reached);
-        return new Known(segment, from.cutCount(), position, table.snapshot(reached));
+        return new ReplayPoint(segment, from.cutCount(), position, table.snapshot(reached));
     }
 
     @Override

@@ -18,7 +18,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The transactions of a {@link ReplicaLog}. */
+/**
+ * The {@link TransactionLog} of a {@link ReplicaLog}. It routes each leader append by its origin (a
+ * producer, a mirror or a transaction marker), and adds the aborted transactions to {@code
+ * read_committed} reads. The interface specifies the threading.
+ */
 record ReplicaTransactions(
         ReplicaLog log,
         LogContents contents,
@@ -87,9 +91,10 @@ record ReplicaTransactions(
     }
 
     /**
-     * Null if the segments changed meanwhile. The list must describe the very bytes of the slice:
-     * with a missing entry a consumer returns aborted records, and with an entry whose marker
-     * compaction has removed it drops committed ones.
+     * Reads a slice and its aborted transactions, or returns null if the segments changed in
+     * between. The list must match the slice's bytes exactly. With a missing entry a consumer
+     * returns aborted records, and with an entry whose marker compaction has removed it drops
+     * committed ones.
      */
     private @Nullable LogSlice tryRead(long fromOffset, long upperBound, int maxBytes)
             throws IOException {

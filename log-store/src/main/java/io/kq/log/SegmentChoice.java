@@ -18,8 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a log's segments before a {@link RetentionPolicy} or a {@link CompactionPolicy}. Any thread,
- * blocking.
+ * Describes a log's segments to a {@link RetentionPolicy} or a {@link CompactionPolicy}, which
+ * chooses those to delete or compact. Timestamps are read only when the policy asks for them. Runs
+ * on any thread, and blocks.
  */
 final class SegmentChoice {
 
@@ -37,9 +38,9 @@ final class SegmentChoice {
     }
 
     /**
-     * How many of the oldest of {@code segments} the policy lets go.
+     * Returns how many of the oldest segments the policy deletes.
      *
-     * @param logEndOffset where they end
+     * @param logEndOffset the end offset of the last of {@code segments}
      */
     int countToDelete(
             RetentionPolicy policy,
@@ -68,9 +69,9 @@ final class SegmentChoice {
     }
 
     /**
-     * The present segments, for a policy that is applied elsewhere.
+     * Describes the current segments, for a policy that is applied elsewhere.
      *
-     * @param byArrival no segment is younger than its file
+     * @param byArrival whether to cap each segment's timestamp at its file's modification time
      */
     List<SegmentFacts> facts(boolean byArrival) {
         long logEndOffset = contents.tail().endOffset();
@@ -99,10 +100,10 @@ final class SegmentChoice {
     }
 
     /**
-     * What the policy has compacted now.
+     * Returns the range that the policy would compact now.
      *
-     * @param upperBound no segment is looked at that ends after it
-     * @param withActive the active segment counts as if it were sealed
+     * @param upperBound segments that end after it are excluded
+     * @param withActive whether to treat the active segment as sealed
      */
     Optional<DirtyRange> dirtyRange(
             CompactionPolicy policy,
@@ -138,7 +139,9 @@ final class SegmentChoice {
                 });
     }
 
-    /** By its records, unless they have no timestamps or claim to be younger than the segment. */
+    /**
+     * Returns the segment's first timestamp, or its start time if that is earlier or there is none.
+     */
     private static long oldestTimestamp(Segment segment) {
         try {
             long oldest = LogReader.oldestTimestamp(segment);
@@ -148,7 +151,9 @@ final class SegmentChoice {
         }
     }
 
-    /** By its records; where they have no timestamps, by when the file was last written. */
+    /**
+     * Returns the segment's largest timestamp, or its file's modification time if there is none.
+     */
     private long newestTimestamp(SegmentList segments, int at) {
         try {
             return readTimestamp(segments, at, /* byArrival= */ false);

@@ -21,14 +21,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
 /**
- * What the logs of one directory share.
+ * The services that all logs of one data directory share.
  *
- * @param takenBytes appended to the whole directory by this process: the age of bytes, counted in
- *     bytes
- * @param sliceMemory for what readers are sent from the disk
- * @param syncs of all logs
- * @param producers for what logs know of them
- * @param lookPace of the whole node, which may have several directories
+ * @param takenBytes the total bytes that this process has appended to the directory. Its value when
+ *     a batch was appended is that batch's <em>append mark</em>, which measures its age in bytes.
+ * @param sliceMemory the buffers for reads
+ * @param syncs the fsync durations of all logs
+ * @param producers the memory budget for producer state
+ * @param lookPace the decompression rate limit, which all directories of the node share
  */
 record StoreServices(
         LogStoreConfig config,
@@ -84,7 +84,7 @@ record StoreServices(
                 parts.lookPace());
     }
 
-    /** Whether what was appended at {@code mark} is young enough to be in the page cache. */
+    /** Whether a batch with this append mark is recent enough to be assumed in the page cache. */
     boolean isHot(long mark) {
         return mark >= 0 && takenBytes.get() - mark <= config.hotBytes();
     }

@@ -14,13 +14,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The records of one batch by their time.
+ * Searches the records of one batch by timestamp.
  *
- * @param batch its bytes; not changed
+ * @param batch the batch's bytes, which are not modified
  */
 public record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
 
-    /** {@link PartitionLog#findByTimestamp}, below a bound that the log reaches. */
+    /**
+     * Implements {@link PartitionLog#findByTimestamp}. {@code bound} is at most the log end offset.
+     */
     static Optional<TimestampAndOffset> find(
             LogReader reader,
             LogContents contents,
@@ -48,17 +50,16 @@ public record TimedRecords(RecordBatchHeader header, ByteBuffer batch) {
         return new TimedRecords(RecordBatchHeader.read(batch, 0), batch);
     }
 
-    /** Offset after the batch. */
     long nextOffset() {
         return header.nextOffset();
     }
 
     /**
-     * The first record at or after both bounds. A batch whose records cannot be read (clients pack
-     * them, nobody looked inside) answers with its first offset: a reader that starts there misses
-     * nothing.
+     * Finds the first record whose timestamp and offset are at least the given ones. The broker can
+     * store a batch without parsing it, so its records may be unreadable. The result is then the
+     * batch's first offset from {@code fromOffset} on, where a consumer misses nothing.
      *
-     * @throws RejectedException OVERLOADED: others look into large batches
+     * @throws RejectedException OVERLOADED if too many large batches are being decompressed
      */
     public Optional<TimestampAndOffset> first(long timestampMillis, long fromOffset) {
         return search(records -> first(records, timestampMillis, fromOffset), fromOffset);

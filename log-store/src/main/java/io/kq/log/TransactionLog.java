@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The transactions of a {@link PartitionLog}. {@link #append} runs under the lock of the caller
- * that owns the partition; everything else on any thread.
+ * The transactional operations of a {@link PartitionLog}. The caller must hold the partition's lock
+ * for {@link #append}. All other methods may be called on any thread.
  */
 public interface TransactionLog {
     /** Whether a transactional batch can be appended only as {@link AppendOrigin.Enlisted}. */

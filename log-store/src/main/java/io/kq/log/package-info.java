@@ -1,10 +1,11 @@
 /**
- * The data of a node's partition replicas. Entry types: {@link io.kq.log.LogStore} (all of them, in
- * one data directory or several), {@link io.kq.log.PartitionLog} (one partition's log). Appends run
- * under the lock of the caller that owns the partition; reads on any thread. The segments are the
- * truth, the index beside them can always be rebuilt. May call {@code protocol}, {@code runtime};
- * its rooms ({@code segment}, {@code index}, {@code recovery}, {@code producer}, {@code disk},
- * {@code io}) never call back.
+ * Stores a node's partition replicas. The entry points are {@link io.kq.log.LogStore}, for all logs
+ * in the node's data directories, and {@link io.kq.log.PartitionLog}, for one of them. Appends run
+ * under the caller's partition lock, and reads on any thread. The segments are the source of truth,
+ * and the index can always be rebuilt from them.
+ *
+ * <p>May import {@code protocol} and {@code runtime}. The subpackages ({@code segment}, {@code
+ * index}, {@code recovery}, {@code producer}, {@code disk}, {@code io}) never import this one.
  */
 @NullMarked
 package io.kq.log;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class AppendChecksTest {
 
     @Test
-    void takesWhatAClientMakes() {
+    void acceptsValidClientBatches() {
         AppendChecks.fromClient(Batches.of("a", "b"), LogConfig.defaults(), new LookPace(), NOW);
         AppendChecks.fromClient(
                 Batches.idempotent(1, 0, 0, "a"), LogConfig.defaults(), new LookPace(), NOW);
@@ -27,7 +27,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void recordWithoutKeyIsRefusedWhereTheTopicIsCompacted() {
+    void compactedTopicRejectsKeylessRecord() {
         LogConfig compacted =
                 new LogConfig(
                         4096,
@@ -60,7 +60,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void aFlippedBitAnywhereUnderTheCrcIsRefused() {
+    void rejectsAnyBitFlipCoveredByTheCrc() {
         byte[] whole = new byte[Batches.of("a", "b").sizeBytes()];
         Batches.of("a", "b").toContiguous().get(whole);
         for (int i = RecordBatchHeader.LENGTH_POSITION; i < whole.length; i++) {
@@ -83,7 +83,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void aLengthThatLiesIsRefused() {
+    void rejectsWrongLengthField() {
         refused(ErrorCode.CORRUPT_BATCH, b -> b.putInt(RecordBatchHeader.LENGTH_POSITION, 10));
         refused(
                 ErrorCode.CORRUPT_BATCH,
@@ -92,7 +92,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void aRecordCountThatIsNotTheOffsetsIsRefused() {
+    void rejectsRecordCountThatDiffersFromOffsetRange() {
         refused(ErrorCode.CORRUPT_BATCH, b -> b.putInt(RecordBatchHeader.RECORD_COUNT_POSITION, 3));
         refused(
                 ErrorCode.CORRUPT_BATCH,
@@ -109,7 +109,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void attributesThatOnlyBrokersSetAreRefused() {
+    void rejectsBrokerOnlyAttributes() {
         refused(ErrorCode.INVALID_ARGUMENT, b -> attributes(b, 0x20));
         refused(ErrorCode.INVALID_ARGUMENT, b -> attributes(b, 0x10));
         refused(ErrorCode.INVALID_ARGUMENT, b -> attributes(b, 0x40));
@@ -119,7 +119,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void timestampsThatCannotBeAreRefused() {
+    void rejectsInvalidTimestamps() {
         long tooLate = NOW + AppendChecks.CLOCK_AHEAD_MAX.toMillis() + 1;
         refused(
                 ErrorCode.INVALID_ARGUMENT,
@@ -133,7 +133,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void halfAProducerIsRefused() {
+    void rejectsIncompleteProducerFields() {
         refused(
                 ErrorCode.INVALID_ARGUMENT,
                 b -> b.putLong(RecordBatchHeader.PRODUCER_ID_POSITION, 4));
@@ -146,7 +146,7 @@ class AppendChecksTest {
     }
 
     @Test
-    void aLargeBatchIsRefusedWithTheLimit() {
+    void rejectsOversizedBatchAndReportsTheLimit() {
         assertThatThrownBy(
                         () ->
                                 AppendChecks.fromClient(

@@ -55,7 +55,7 @@ class ArbitrarySegmentTest {
     }
 
     @Test
-    void withoutACheckpointAnyBytesAreABeginning() throws IOException {
+    void arbitraryBytesRecoverToAPrefixWithoutCheckpoint() throws IOException {
         Files.delete(whole.resolve("checkpoint"));
         forEachSeed(
                 (random, directory) -> {
@@ -70,7 +70,7 @@ class ArbitrarySegmentTest {
     }
 
     @Test
-    void withACheckpointAnyBytesAreABeginningOrQuarantine() throws IOException {
+    void arbitraryBytesRecoverToAPrefixOrQuarantineWithCheckpoint() throws IOException {
         forEachSeed(
                 (random, directory) -> {
                     try (TestStore test = new TestStore(directory)) {
@@ -203,7 +203,7 @@ class ArbitrarySegmentTest {
     }
 
     @Test
-    void anIndexIsMadeAnewFromAnyBytesInBoundedTime() throws IOException {
+    void indexRebuildOverArbitraryBytesEndsInBoundedTime() throws IOException {
         Files.delete(whole.resolve("index"));
         Files.deleteIfExists(whole.resolve("checkpoint"));
         for (long seed = 1; seed <= 25; seed++) {

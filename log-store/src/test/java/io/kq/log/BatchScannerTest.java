@@ -18,7 +18,7 @@ class BatchScannerTest {
     private final Set<Long> pagesRead = new TreeSet<>();
 
     @Test
-    void aLookAtAHeaderReadsOnlyThePageThatHasIt() throws IOException {
+    void headerReadTouchesOnlyItsOwnPage() throws IOException {
         int lastPlace = 2 * PAGE_BYTES - RecordBatchHeader.SIZE_BYTES;
         for (int position : new int[] {PAGE_BYTES, PAGE_BYTES + 1, lastPlace}) {
             assertThat(ofBatchAt(position).next()).isTrue();
@@ -28,7 +28,7 @@ class BatchScannerTest {
     }
 
     @Test
-    void aBatchIsFoundAndCheckedWhereverAPageEndsInItsHeader() throws IOException {
+    void scansBatchWhoseHeaderSpansAPageBoundary() throws IOException {
         for (int before = 0; before <= RecordBatchHeader.SIZE_BYTES; before++) {
             BatchScanner scanner = ofBatchAt(PAGE_BYTES - before);
 

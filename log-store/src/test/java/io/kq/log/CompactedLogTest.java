@@ -50,7 +50,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void readFromAnyOffsetGoesOn() {
+    void readFromAnyOffsetMakesProgress() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 42, 3);
@@ -90,7 +90,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void leaderEpochsBeginWhereTheyBegan() throws IOException {
+    void preservesLeaderEpochStartOffsets() throws IOException {
         Path killed = directory.resolveSibling("killed");
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
@@ -113,7 +113,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void readerKeepsTheFileThatItHas() throws IOException {
+    void openSliceSurvivesSegmentSwap() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 22, 3);
@@ -128,7 +128,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void rowsOfFilesThatAreGoneAreNotBelievedAndExchanged() throws IOException {
+    void staleIndexRowsAreIgnoredAndRebuilt() throws IOException {
         Path index = directory.resolve("index");
         Path older = directory.resolveSibling("older");
         try (TestStore test = new TestStore(directory)) {
@@ -157,7 +157,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void findsByTimeAfterwards() {
+    void findsByTimestampAfterCompaction() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             Map<Long, Long> times = new TreeMap<>();
@@ -184,7 +184,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void recordsCanBeDeletedAndTheLogCutAfterwards() {
+    void supportsDeleteRecordsAndTruncationAfterCompaction() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 42, 3);
@@ -203,7 +203,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void cutWhereNoRecordIsLeftBeginsAtTheBatchThatStandsForIt() {
+    void truncationInsidePlaceholderRemovesTheWholePlaceholder() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 10, 20);
@@ -221,7 +221,7 @@ class CompactedLogTest {
     }
 
     @Test
-    void followerTakesThePartOfALeadersEmptyBatchThatItLacks() {
+    void followerAppendsTheRemainderOfAPlaceholder() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.appendAsFollower(

@@ -74,7 +74,7 @@ class CompactionTest {
     }
 
     @Test
-    void activeSegmentAndWhatIsNotCommittedIsLeftAlone() {
+    void skipsActiveSegmentAndUncommittedRecords() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 22, 1);
@@ -89,7 +89,7 @@ class CompactionTest {
     }
 
     @Test
-    void nothingIsCompactedThatMayNotBeOnTheDisk() {
+    void skipsUnsyncedRecords() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 22, 1);
@@ -99,7 +99,7 @@ class CompactionTest {
     }
 
     @Test
-    void smallSegmentsBecomeOneAndNothingElseIsLeftOnTheDisk() throws IOException {
+    void mergesSmallSegmentsAndLeavesNoOtherFiles() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 42, 3);
@@ -121,7 +121,7 @@ class CompactionTest {
     }
 
     @Test
-    void segmentWithNothingToRemoveIsNotWrittenAnew() {
+    void segmentWithNothingToRemoveIsNotRewritten() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 22, 100);
@@ -134,7 +134,7 @@ class CompactionTest {
     }
 
     @Test
-    void tombstoneStaysForItsTimeAndThenGoes() {
+    void tombstoneIsKeptUntilItExpires() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(KeyedBatches.of("a=1" + FILLER, "b=1"), 1, NOW);
@@ -153,7 +153,7 @@ class CompactionTest {
     }
 
     @Test
-    void repetitionIsKnownAfterItsRecordsAreGoneAndTheTableWasMadeAnew() throws IOException {
+    void detectsDuplicateAfterCompactionAndProducerStateRebuild() throws IOException {
         List<BatchBytes> sent = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
             sent.add(
@@ -185,7 +185,7 @@ class CompactionTest {
     }
 
     @Test
-    void everyBatchOfAProducerStaysWhereItIsNotKnownWhichItMayRepeat() throws IOException {
+    void keepsAllProducerBatchesIfTheRetriableOnesAreUnknown() throws IOException {
         for (boolean known : new boolean[] {true, false}) {
             directory = temp.resolve("known" + known);
             try (TestStore test = new TestStore(directory)) {
@@ -238,7 +238,7 @@ class CompactionTest {
     }
 
     @Test
-    void whatDoesNotFitInMemoryIsDoneInTheNextPass() {
+    void keysThatOverflowTheMapAreCompactedInTheNextPass() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 62, 30);
@@ -301,7 +301,7 @@ class CompactionTest {
     }
 
     @Test
-    void recordWithoutKeyAndBatchThatNobodyCanReadStay() {
+    void keepsKeylessRecordsAndUnreadableBatches() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(KeyedBatches.of("=no key", "k0=old"), 1, NOW);
@@ -341,7 +341,7 @@ class CompactionTest {
     }
 
     @Test
-    void aHoleWhereASegmentVanishedIsNotMergedOver() throws IOException {
+    void doesNotMergeAcrossAMissingSegment() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             fill(test.open(), 22, 2);
         }
@@ -363,7 +363,7 @@ class CompactionTest {
     }
 
     @Test
-    void badBytesAreFoundAndNotWrittenAnew() throws IOException {
+    void corruptBatchIsDetectedAndNotRewritten() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 22, 3);

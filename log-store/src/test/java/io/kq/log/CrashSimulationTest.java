@@ -27,7 +27,7 @@ class CrashSimulationTest {
     @TempDir Path onDisk;
 
     @Test
-    void whatWasPromisedSurvivesAndNothingElseAppears() throws IOException {
+    void durableRecordsSurviveAndNoOthersAppear() throws IOException {
         Long only = Long.getLong("kq.crash.seed");
         long first = only != null ? only : Long.getLong("kq.crash.first", 1);
         long count = only != null ? 1 : Long.getLong("kq.crash.seeds", SEEDS);
@@ -42,7 +42,7 @@ class CrashSimulationTest {
     /** The simulation is worth something: it notices when a rule is broken. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aBrokenRuleIsFound(CrashDisk.Canary canary) throws IOException {
+    void detectsEachPlantedBug(CrashDisk.Canary canary) throws IOException {
         long found = 0;
         for (long seed = 1; seed <= CANARY_SEEDS && found == 0; seed++) {
             if (failureOf(seed, canary).isPresent()) {

@@ -50,7 +50,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void appendsEndAtTheReserveAndGoOnByThemselves() {
+    void appendsStopAtTheReserveAndResumeAutomatically() {
         free = RESERVE + 200;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
@@ -73,7 +73,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void atTheReserveTheStopIsStillAGoodOne() {
+    void shutdownAtTheReserveIsClean() {
         free = RESERVE + 200;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
@@ -89,7 +89,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void followersStopAtItToo() {
+    void followerAppendsStopAtTheReserve() {
         free = RESERVE;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
@@ -104,7 +104,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void farFromTheReserveTheFileSystemIsSeldomAsked() {
+    void freeSpaceIsRarelyMeasuredFarFromTheReserve() {
         free = TOTAL;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
@@ -116,7 +116,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void aLargeReserveLosesASmallPartBeforeOthersAreNoticed() {
+    void externalDiskUseIsDetectedBeforeMuchOfALargeReserveIsLost() {
         long reserve = 256 << 20;
         free = TOTAL;
         try (TestStore test =
@@ -138,7 +138,7 @@ class DiskReserveOfLogsTest {
     }
 
     @Test
-    void aDiskThatOthersFillIsNoticed() {
+    void detectsDiskFilledByOtherProcesses() {
         free = TOTAL;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();

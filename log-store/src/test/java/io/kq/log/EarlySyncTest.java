@@ -85,13 +85,13 @@ class EarlySyncTest {
     }
 
     @Test
-    void waitsForItsTimeWhileThereIsLittle() {
+    void fewUnsyncedBytesWaitForTheSyncInterval() {
         appendToEach(1);
         assertThat(durableRecords()).isZero();
     }
 
     @Test
-    void comesAtOnceWhenAllPartitionsTogetherHaveMuch() {
+    void manyUnsyncedBytesAcrossPartitionsSyncAtOnce() {
         appendToEach(1);
         assertThat(durableRecords()).isZero();
         for (int round = 0; round < 3; round++) {

@@ -26,7 +26,7 @@ class FailingDiskTest {
     private final FailingLogFiles files = new FailingLogFiles();
 
     @Test
-    void aFullDiskRefusesAppendsAndTakesThemAgainWithoutARestart() {
+    void fullDiskRejectsAppendsAndRecoversWithoutRestart() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             log.append(Batches.of("a"), 0, NOW);
@@ -49,7 +49,7 @@ class FailingDiskTest {
 
     /** The new start has to be written down before a file may go: from the space kept for that. */
     @Test
-    void recordsAreDeletedFromADiskWithoutAByteLeft() throws IOException {
+    void deleteRecordsWorksOnACompletelyFullDisk() throws IOException {
         Path spare = directory.resolve("spare");
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
@@ -74,7 +74,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void retentionFreesADiskWithoutAByteLeft() throws IOException {
+    void retentionWorksOnACompletelyFullDisk() throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 40; i++) {
@@ -90,7 +90,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void withoutTheSpareNothingIsFreedAndNothingLost() throws IOException {
+    void withoutTheSpareFileNothingIsFreedOrLost() throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 40; i++) {
@@ -106,7 +106,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void aBeginningThatCouldNotBeWrittenDownIsForgotten(@TempDir Path crashed) throws IOException {
+    void beginAtIsUndoneIfItsCheckpointFails(@TempDir Path crashed) throws IOException {
         TopicIdPartition other = new TopicIdPartition(TestStore.PARTITION.topicId(), 4);
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
@@ -152,7 +152,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void aWriteThatCannotBeCutBackEndsAllWritesAndRecoveryCutsIt(@TempDir Path crashed)
+    void failedRollbackOfAWriteStopsWritesUntilRecoveryTruncatesIt(@TempDir Path crashed)
             throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
@@ -177,7 +177,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void aFailedFsyncIsNeverTriedAgainAndNothingIsAcknowledged() {
+    void failedFsyncIsNeverRetriedAndNothingIsAcknowledged() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             log.append(Batches.of("a"), 0, NOW);
@@ -211,7 +211,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void oneFsyncServesAllWhoWait() {
+    void oneFsyncCompletesAllWaiters() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 10; i++) {
@@ -230,7 +230,7 @@ class FailingDiskTest {
     }
 
     @Test
-    void whoeverWaitsIsToldWhenTheLogIsDeleted() {
+    void deletingTheLogFailsItsWaiters() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             log.append(Batches.of("a"), 0, NOW);

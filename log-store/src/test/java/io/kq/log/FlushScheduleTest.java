@@ -39,7 +39,7 @@ class FlushScheduleTest {
     }
 
     @Test
-    void syncsAfterSoManyRecords() {
+    void syncsAfterTheConfiguredRecordCount() {
         try (TestStore store = new TestStore(directory)) {
             PartitionLog log = store.open(flushing(3, Long.MAX_VALUE));
 
@@ -69,7 +69,7 @@ class FlushScheduleTest {
     }
 
     @Test
-    void syncsSoLongAfterTheFirstUnsyncedRecord() {
+    void syncsTheConfiguredDelayAfterTheFirstUnsyncedRecord() {
         try (TestStore store = new TestStore(directory)) {
             PartitionLog log = store.open(flushing(Long.MAX_VALUE, 100));
 

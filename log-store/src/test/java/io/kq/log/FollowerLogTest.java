@@ -37,7 +37,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void refusesWhatDoesNotFollowItsEnd() {
+    void rejectsBatchThatDoesNotContinueTheLog() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.appendAsFollower(List.of(Batches.stamped(0, 3, Batches.of("a"))), NOW);
@@ -62,7 +62,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void anEmptyLogBeginsWhereItsLeaderBegins(@TempDir Path crashed) throws IOException {
+    void emptyLogRestartsAtTheLeadersStartOffset(@TempDir Path crashed) throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             test.runBackground();
@@ -83,7 +83,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsElsewhereThoughItsLastCheckpointNamesAnEmptySegment(@TempDir Path crashed)
+    void beginAtWorksIfTheLastCheckpointNamesAnEmptySegment(@TempDir Path crashed)
             throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
@@ -104,7 +104,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsElsewhereThoughThePowerBringsBackATornSegmentOfBefore(@TempDir Path crashed)
+    void beginAtSurvivesAPowerLossThatRestoresATornSegment(@TempDir Path crashed)
             throws IOException {
         try (TestStore test = new TestStore(directory)) {
             test.open().beginAt(1000);
@@ -121,7 +121,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void beginsElsewhereOnlyWhileEmptyAndOnlyLater() {
+    void beginAtRequiresAnEmptyLogAndALaterOffset() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.beginAt(10);
@@ -133,7 +133,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void tellsWhereEpochsEnd() {
+    void reportsEndOffsetsOfLeaderEpochs() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             assertThat(log.endOffsetForEpoch(7)).isEqualTo(new EpochEnd(-1, 0));
@@ -149,7 +149,7 @@ class FollowerLogTest {
     }
 
     @Test
-    void aCutForgetsProducersAndEpochsAboveIt(@TempDir Path crashed) throws IOException {
+    void truncationDropsLaterProducerStateAndEpochs(@TempDir Path crashed) throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 60; i++) {

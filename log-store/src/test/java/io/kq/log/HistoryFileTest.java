@@ -23,7 +23,8 @@ class HistoryFileTest {
     @TempDir Path directory;
 
     @Test
-    void aMarkSyncsTheLogNeverFallsAndSurvivesACrash(@TempDir Path crashed) throws IOException {
+    void savingAMarkSyncsTheLogNeverLowersItAndSurvivesACrash(@TempDir Path crashed)
+            throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             assertThat(log.history().mark()).isEqualTo(HistoryMark.NONE);
@@ -53,7 +54,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void aDamagedMarkProvesNothingAndTheLogOpens() throws IOException {
+    void corruptMarkIsIgnoredAndTheLogOpens() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(Batches.at(NOW, "a"), 1, NOW);
@@ -87,7 +88,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void aStartThatOnlyTheOldestSegmentGivesStaysInferredUntilAMarkIsSaved() throws IOException {
+    void inferredLogStartStaysInferredUntilAMarkIsSaved() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             fillSegments(test.open()).history().save(HistoryMark.reaching(4));
         }

@@ -51,7 +51,7 @@ class IndexLossTest {
     }
 
     @Test
-    void theIndexIsThereAfterACleanStopAndNamesBatches() {
+    void indexSurvivesCleanShutdownAndMatchesBatches() {
         var partition = LogInspection.partitions(directory).get(0);
         List<Long> starts = new ArrayList<>();
         LogInspection.batches(
@@ -67,7 +67,7 @@ class IndexLossTest {
     }
 
     @Test
-    void readsAreTheSameWithoutIt() throws IOException {
+    void readsAreUnchangedWithoutTheIndex() throws IOException {
         Readings expected = readings(directory);
         TornTailTest.erase(directory.resolve("index"));
         assertThat(readings(directory)).isEqualTo(expected);
@@ -79,7 +79,7 @@ class IndexLossTest {
     }
 
     @Test
-    void readsAreTheSameWithAnyFileOfItCutToHalf() throws IOException {
+    void readsAreUnchangedWithAnyIndexFileTruncated() throws IOException {
         Readings expected = readings(directory);
         Path whole = temp.resolve("whole");
         TestStore.copy(directory, whole);
@@ -104,7 +104,7 @@ class IndexLossTest {
     }
 
     @Test
-    void readsAreTheSameWithAnOlderOne() throws IOException {
+    void readsAreUnchangedWithAStaleIndex() throws IOException {
         Path young = temp.resolve("young");
         TestStore.copy(directory, young);
         try (TestStore test = new TestStore(directory)) {
@@ -120,7 +120,7 @@ class IndexLossTest {
     }
 
     @Test
-    void readsAreTheSameWithThatOfALongerLog() throws IOException {
+    void readsAreUnchangedWithTheIndexOfALongerLog() throws IOException {
         Readings expected = readings(directory);
         Path longer = temp.resolve("longer");
         TestStore.copy(directory, longer);
@@ -136,7 +136,7 @@ class IndexLossTest {
     }
 
     @Test
-    void readsAreTheSameWithThatOfAnotherLog() throws IOException {
+    void readsAreUnchangedWithTheIndexOfAnotherLog() throws IOException {
         Readings expected = readings(directory);
         Path other = temp.resolve("other");
         write(other, BATCHES + 20, 1000);

@@ -77,7 +77,7 @@ class KafkaReadsSegmentsTest {
     }
 
     @Test
-    void dumpLogSegmentsFindsEveryBatchValidAlsoOfWhatCompactionLeft() throws IOException {
+    void dumpLogSegmentsAcceptsEveryBatchAlsoAfterCompaction() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open(COMPACTED);
             for (int i = 0; i < 60; i++) {
@@ -127,7 +127,7 @@ class KafkaReadsSegmentsTest {
     }
 
     @Test
-    void findsTheAppendTimeInPlaceOfTheProducers() throws IOException {
+    void findsLogAppendTimeInPlaceOfCreateTime() throws IOException {
         LogConfig appendTime =
                 new LogConfig(
                         1 << 20,

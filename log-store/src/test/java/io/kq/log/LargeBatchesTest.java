@@ -36,7 +36,7 @@ class LargeBatchesTest {
     }
 
     @Test
-    void whatOneNodeLooksIntoIsNotCountedForAnother() {
+    void decompressionLimitIsPerNode() {
         try (TestStore busy = new TestStore(directory.resolve("busy"));
                 TestStore idle = new TestStore(directory.resolve("idle"))) {
             PartitionLog log = busy.open(COMPACTED);

@@ -115,7 +115,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void partitionInTwoDirectoriesIsRefusedAndNeitherIsTouched() throws IOException {
+    void partitionInTwoDirectoriesIsRejectedAndNeitherIsTouched() throws IOException {
         try (LogDirectories store = open()) {
             openLog(store, 0).append(Batches.of("kept"), 0, NOW);
         }
@@ -136,7 +136,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void logThatVanishedIsNotBegunAnewInAnotherDirectory() throws IOException {
+    void missingLogIsNotRecreatedInAnotherDirectory() throws IOException {
         try (LogDirectories store = open()) {
             for (int i = 0; i < 3; i++) {
                 openLog(store, i).append(Batches.of("of " + i), 0, NOW);
@@ -159,7 +159,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void bothCopiesGoWithTheirTopic() throws IOException {
+    void topicDeletionRemovesBothCopies() throws IOException {
         try (LogDirectories store = open()) {
             openLog(store, 0);
         }
@@ -174,7 +174,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void directoryThatCannotBeOpenedTakesOnlyItsOwnPartitions() throws IOException {
+    void offlineDirectoryAffectsOnlyItsOwnPartitions() throws IOException {
         try (LogDirectories store = open()) {
             for (int i = 0; i < 3; i++) {
                 openLog(store, i).append(Batches.of("of " + i), 0, NOW);
@@ -243,7 +243,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void directoryOfAnotherProcessRefusesTheWholeAndLetsTheOthersGo() {
+    void lockedDirectoryFailsTheOpenAndReleasesTheOthers() {
         TestStore other = new TestStore(second);
         refused(ErrorCode.NOT_READY, second.toString(), this::open);
         other.close();
@@ -251,7 +251,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void failedDirectoryTakesOnlyItsOwnPartitionsAndNoNewOnes() {
+    void failedDirectoryAffectsOnlyItsOwnPartitionsAndGetsNoNewOnes() {
         try (LogDirectories store = open()) {
             List<PartitionLog> logs = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
@@ -278,7 +278,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void newPartitionIsRefusedWhereNoDirectoryTakesWrites() {
+    void newPartitionIsRejectedIfNoDirectoryIsWritable() {
         try (LogDirectories store = open()) {
             for (int i = 0; i < 3; i++) {
                 disks.values().forEach(disk -> disk.bytesLeft = Long.MAX_VALUE);
@@ -292,7 +292,7 @@ class LogDirectoriesTest {
     }
 
     @Test
-    void logsOfSeveralDirectoriesGoAtOnceAndTheOthersStay() {
+    void deletesLogsAcrossDirectoriesAndKeepsTheOthers() {
         try (LogDirectories store = open()) {
             for (int i = 0; i < 6; i++) {
                 openLog(store, i).append(Batches.of("of " + i), 0, NOW);

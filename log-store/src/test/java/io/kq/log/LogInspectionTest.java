@@ -36,7 +36,7 @@ class LogInspectionTest {
     @TempDir Path directory;
 
     @Test
-    void showsWhatIsThereBesideTheProcessThatHoldsIt() throws IOException {
+    void inspectsADirectoryThatIsInUse() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 40; i++) {
@@ -79,7 +79,7 @@ class LogInspectionTest {
     }
 
     @Test
-    void goesOnBehindWhatTheDiskDoesNotGive() throws IOException {
+    void continuesAfterUnreadableFiles() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 60; i++) {
@@ -164,7 +164,7 @@ class LogInspectionTest {
     }
 
     @Test
-    void namesIndexRowsThatDoNotFitTheirBatch() {
+    void reportsIndexRowsThatDoNotMatchTheirBatch() {
         RecordBatchHeader header = Batches.stamped(5, 2, Batches.of("a")).header();
         BatchOnDisk batch = new BatchOnDisk(directory, 40, header, true);
         SparseEntry right = new SparseEntry(5, 0, 0, 40, header.crc(), 2, NOW);
@@ -204,7 +204,7 @@ class LogInspectionTest {
     }
 
     @Test
-    void warnsOfFilesThatANodeMakesAgain() throws IOException {
+    void warnsOfFilesThatANodeRecreates() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(Batches.idempotent(8, 1, 0, "a", "b"), 0, NOW);
@@ -240,7 +240,7 @@ class LogInspectionTest {
     }
 
     @Test
-    void refusesADirectoryThatIsNoDataDirectory() {
+    void rejectsADirectoryThatIsNotADataDirectory() {
         assertThatThrownBy(() -> LogInspection.partitions(directory))
                 .isInstanceOf(RejectedException.class)
                 .hasMessageContaining(directory.toString());

@@ -106,7 +106,7 @@ class LogScanTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"truncation", "retention", "deletion"})
-    void aChangeOfTheLogDuringAReadIsNoDamage(String change) throws IOException {
+    void concurrentLogChangeIsNotReportedAsCorruption(String change) throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = filled(test);
             files.beforeNextRead =

@@ -41,7 +41,7 @@ class LogStartTest {
     }
 
     @Test
-    void whatIsTooOldGoesAndTheRestIsRead() throws IOException {
+    void retentionDeletesExpiredSegmentsAndKeepsTheRest() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 10, NOW - 5000);
@@ -61,7 +61,7 @@ class LogStartTest {
     }
 
     @Test
-    void aLogThatIsTooOldAsAWholeBecomesEmptyAndGoesOn(@TempDir Path crashed) throws IOException {
+    void fullyExpiredLogBecomesEmptyAndAcceptsAppends(@TempDir Path crashed) throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             for (int i = 0; i < 12; i++) {
@@ -94,7 +94,8 @@ class LogStartTest {
     }
 
     @Test
-    void deletedRecordsStayDeletedOverACutAndACrash(@TempDir Path crashed) throws IOException {
+    void deletedRecordsStayDeletedAfterTruncationAndCrash(@TempDir Path crashed)
+            throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 20, NOW);
@@ -117,7 +118,7 @@ class LogStartTest {
     }
 
     @Test
-    void aSliceHandedOutBeforeStaysReadable() {
+    void openSliceStaysReadableAfterDeletion() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             fill(log, 20, NOW);
@@ -129,7 +130,7 @@ class LogStartTest {
     }
 
     @Test
-    void aRestartedLogKnowsHowOldItsSegmentsAre() {
+    void segmentAgesSurviveRestart() {
         try (TestStore test = new TestStore(directory)) {
             fill(test.open(), 10, NOW - 5000);
             fill(test.open(), 10, NOW);
@@ -143,7 +144,7 @@ class LogStartTest {
 
     /** A crash before each unlink: the next opening has the new start and finishes the rest. */
     @Test
-    void aCrashHalfWayIsFinishedAtTheNextOpening(@TempDir Path crashes) throws IOException {
+    void recoveryFinishesAnInterruptedDeletion(@TempDir Path crashes) throws IOException {
         List<Path> copies = new ArrayList<>();
         try (TestStore test =
                 new TestStore(

@@ -21,7 +21,7 @@ class LogStoreTest {
     @TempDir Path directory;
 
     @Test
-    void givesBackWhatWasAppendedInOrder() {
+    void readsAppendedBatchesInOrder() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             assertThat(log.append(Batches.of("a", "b"), 1, NOW))
@@ -35,7 +35,7 @@ class LogStoreTest {
     }
 
     @Test
-    void cleanStopIsRememberedAndNothingIsReadAtTheNextStart() {
+    void cleanShutdownSkipsTheRecoveryScan() {
         try (TestStore test = new TestStore(directory)) {
             assertThat(test.store.wasCleanShutdown()).isTrue();
             test.open().append(Batches.idempotent(7, 0, 0, "a", "b"), 4, NOW);
@@ -77,7 +77,7 @@ class LogStoreTest {
     }
 
     @Test
-    void secondProcessIsRefusedWithTheDirectorysName() {
+    void secondProcessIsRejectedWithTheDirectoryName() {
         try (TestStore test = new TestStore(directory)) {
             assertThat(test.health()).isEqualTo(DiskHealth.WRITABLE);
             assertThatThrownBy(() -> new TestStore(directory))
@@ -108,7 +108,7 @@ class LogStoreTest {
     }
 
     @Test
-    void offsetsOutsideTheLogAreRefusedWithItsBounds() {
+    void outOfRangeOffsetIsRejectedWithTheLogsRange() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(Batches.of("a"), 0, NOW);
@@ -125,7 +125,7 @@ class LogStoreTest {
     }
 
     @Test
-    void deletedPartitionIsGoneAtOnceAndItsFilesAfterAWhile() throws IOException {
+    void deletedPartitionDisappearsAtOnceAndItsFilesLater() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(Batches.of("a"), 0, NOW);

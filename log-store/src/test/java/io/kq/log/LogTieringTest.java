@@ -20,7 +20,7 @@ class LogTieringTest {
     @TempDir Path directory;
 
     @Test
-    void theProducersAtAnOffsetAreThoseThatTheLogHadThere() {
+    void producerStateAtAnOffsetMatchesTheLogsHistory() {
         try (TestStore store = new TestStore(directory)) {
             PartitionLog log = store.open();
             Map<Long, Map<Long, Long>> open = new TreeMap<>();

@@ -26,7 +26,7 @@ class NewIndexIdTest {
     }
 
     @Test
-    void isAboveThoseThatOtherPartitionsHaveAfterARestart() throws IOException {
+    void newIdExceedsExistingIdsAfterRestart() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             test.open();
             test.store.open(OTHER, "orders", TestStore.SMALL_SEGMENTS);
@@ -38,7 +38,7 @@ class NewIndexIdTest {
     }
 
     @Test
-    void isNotThatOfAPartitionWhoseRowsAreStillToGo() throws IOException {
+    void idIsNotReusedWhileItsRowsAwaitDeletion() throws IOException {
         int deleted;
         try (TestStore test = new TestStore(directory)) {
             test.open().append(Batches.of("a"), 0, Batches.NOW);

@@ -31,7 +31,7 @@ class PreallocatedSegmentsIT {
     @TempDir Path directory;
 
     @Test
-    void aSegmentHasBlocksBehindItsEndAndRecoveryGivesThemBack() throws Exception {
+    void recoveryFreesPreallocatedBlocks() throws Exception {
         assumeTrue(Files.getFileStore(directory).type().equals("ext4"));
         try (TestStore store = new TestStore(directory.resolve("running"))) {
             PartitionLog log = store.open(LARGE_SEGMENTS);
@@ -58,7 +58,7 @@ class PreallocatedSegmentsIT {
     }
 
     @Test
-    void aLogThatRestsAfterALeapGivesBackItsBlocksAndNoRecord() throws Exception {
+    void idleLogFreesPreallocatedBlocksAndKeepsRecords() throws Exception {
         assumeTrue(Files.getFileStore(directory).type().equals("ext4"));
         try (TestStore store = new TestStore(directory.resolve("running"))) {
             PartitionLog log = store.open(LARGE_SEGMENTS);

@@ -100,7 +100,7 @@ class QuarantineTest {
     }
 
     @Test
-    void lossBelowTheRecoveryPointTakesOnlyThatReplica() throws IOException {
+    void lossBelowTheRecoveryPointQuarantinesOnlyThatReplica() throws IOException {
         Path last = segments.get(segments.size() - 1).file();
         byte[] cut = java.util.Arrays.copyOf(Files.readAllBytes(last), 50);
         Files.write(last, cut);
@@ -114,7 +114,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aStartDoesNotForgetEvenIfTheDataLookWellAgain() throws IOException {
+    void quarantineSurvivesRestartEvenIfTheDataLooksIntact() throws IOException {
         Path last = segments.get(segments.size() - 1).file();
         byte[] whole = Files.readAllBytes(last);
         Files.write(last, new byte[0]);
@@ -144,7 +144,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aReportThatCannotBeReadIsAQuarantineToo() throws IOException {
+    void unreadableMarkerFileStillQuarantines() throws IOException {
         for (String text : List.of("", "file=", "position=x\n", "\\u00")) {
             Files.writeString(quarantineFile(), text, UTF_8);
             try (TestStore test = new TestStore(directory)) {
@@ -154,7 +154,7 @@ class QuarantineTest {
     }
 
     @Test
-    void wrongBytesOfARecordAreMetByACheckedRead() throws IOException {
+    void verifiedReadDetectsCorruptRecord() throws IOException {
         Path file = segments.get(1).file();
         RecordBatchHeader first = header(file);
         flip(file, first.sizeBytes() - 2);
@@ -185,7 +185,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aWrongHeaderIsMetByASearch() throws IOException {
+    void lookupDetectsCorruptHeader() throws IOException {
         Path file = segments.get(1).file();
         long second = header(file).sizeBytes();
         flip(file, second + RecordBatchHeader.BASE_OFFSET_POSITION + 7);
@@ -201,7 +201,7 @@ class QuarantineTest {
     }
 
     @Test
-    void wrongBytesAreMetByASearchByTime() throws IOException {
+    void timestampLookupDetectsCorruptBatch() throws IOException {
         Path file = segments.get(1).file();
         RecordBatchHeader first = header(file);
         flip(file, first.sizeBytes() - 2);
@@ -216,7 +216,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aSegmentThatVanishesIsMetByARead() throws IOException {
+    void readDetectsMissingSegment() throws IOException {
         Path file = segments.get(1).file();
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
@@ -248,7 +248,7 @@ class QuarantineTest {
 
     /** The last segment's producer snapshot shows that everything before it was synced. */
     @Test
-    void aGapBeforeASnapshotIsNoTornTail() throws IOException {
+    void gapBeforeASnapshotIsNotATornTail() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             for (int i = 0; i < BATCHES; i++) {
@@ -280,7 +280,7 @@ class QuarantineTest {
 
     /** After a good stop it is known what must be there, without a look into any segment. */
     @Test
-    void aSegmentThatVanishedAfterAGoodStopIsMissedByTheOpening() throws IOException {
+    void openAfterCleanShutdownDetectsMissingSegment() throws IOException {
         Path next = segments.get(2).file();
         String problem = "expected a segment for offset " + segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
@@ -292,7 +292,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aSealedSegmentThatWasCutAfterAGoodStopIsMissedByTheOpening() throws IOException {
+    void openAfterCleanShutdownDetectsTruncatedSealedSegment() throws IOException {
         Path file = segments.get(1).file();
         byte[] bytes = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(bytes, bytes.length - 1));
@@ -302,7 +302,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aSegmentThatVanishedWhileTheNodeWasDownIsNotReadOver() throws IOException {
+    void readDoesNotSkipASegmentLostWhileTheNodeWasDown() throws IOException {
         Path next = segments.get(2).file();
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
@@ -320,7 +320,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aSegmentThatVanishedIsNotPassedOverByASearchByTime() throws IOException {
+    void timestampLookupDoesNotSkipAMissingSegment() throws IOException {
         long gone = segments.get(1).baseOffset();
         Files.delete(segments.get(1).file());
         TestStore.crashWithOldCheckpoint(directory);
@@ -333,7 +333,7 @@ class QuarantineTest {
     }
 
     @Test
-    void aSegmentThatVanishedIsMetWhereALostIndexIsMadeAnew() throws IOException {
+    void indexRebuildDetectsMissingSegment() throws IOException {
         Files.delete(segments.get(1).file());
         TestStore.crashWithOldCheckpoint(directory);
         TornTailTest.erase(directory.resolve("index"));
@@ -346,7 +346,7 @@ class QuarantineTest {
     }
 
     @Test
-    void damageIsMetWhereALostIndexIsMadeAnew() throws IOException {
+    void indexRebuildDetectsCorruption() throws IOException {
         Path file = segments.get(1).file();
         flip(file, RecordBatchHeader.BASE_OFFSET_POSITION + 7);
         TornTailTest.erase(directory.resolve("index"));
@@ -362,7 +362,7 @@ class QuarantineTest {
     }
 
     @Test
-    void whatWasReadAcrossACutIsNoDamage() throws IOException {
+    void readThatSpansATruncationIsNotCorruption() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             try (LogSlice slice = log.read(BATCHES - 2, BATCHES, 10_000)) {
@@ -376,7 +376,7 @@ class QuarantineTest {
     }
 
     @Test
-    void whatIsReadWhileFilesAreCutIsNoDamage() throws IOException {
+    void readDuringATruncationIsNotCorruption() throws IOException {
         FailingLogFiles files = new FailingLogFiles();
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
@@ -407,7 +407,7 @@ class QuarantineTest {
     }
 
     @Test
-    void whatIsNoDirectoryOrNoReportConcernsItsPartitionOnly() throws IOException {
+    void wrongFileTypeAffectsOnlyItsOwnPartition() throws IOException {
         TopicIdPartition file = new TopicIdPartition(TestStore.PARTITION.topicId(), 7);
         TopicIdPartition odd = new TopicIdPartition(TestStore.PARTITION.topicId(), 8);
         Path partitions = Files.createDirectories(directory.resolve("partitions"));

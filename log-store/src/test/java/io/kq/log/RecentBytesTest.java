@@ -69,7 +69,7 @@ class RecentBytesTest {
     }
 
     @Test
-    void isKeptOnceSomebodyReadsAlong() throws IOException {
+    void cachingStartsWithATailingReader() throws IOException {
         append("a");
         assertThat(isNewestInMemory()).as("nobody has read before").isFalse();
         append("b");
@@ -79,7 +79,7 @@ class RecentBytesTest {
     }
 
     @Test
-    void isNotKeptAnyMoreWhenNobodyReadsAlong() {
+    void cachingStopsWithoutTailingReaders() {
         append("a");
         assertThat(isNewestInMemory()).isFalse();
         for (int i = 0; i < 5; i++) {
@@ -90,7 +90,7 @@ class RecentBytesTest {
 
     /** The memory is one piece, and other logs want it. */
     @Test
-    void aReaderKeepsWhatItHasWhateverIsAppended() {
+    void openSliceIsUnaffectedByLaterAppends() {
         TailMemory memory = new TailMemory(1 << 20);
         BatchBytes batch = Batches.of("a");
         int size = batch.sizeBytes();
@@ -113,7 +113,7 @@ class RecentBytesTest {
     }
 
     @Test
-    void aBatchThatIsTooLargeTakesNothingFromOtherLogs() {
+    void oversizedBatchEvictsNothingFromOtherLogs() {
         TailMemory memory = new TailMemory(1 << 20);
         BatchBytes batch = Batches.of("a");
         BatchRange range = new BatchRange(0, batch.sizeBytes(), 0, 1);
@@ -129,7 +129,7 @@ class RecentBytesTest {
     }
 
     @Test
-    void whatWasCutIsForgotten() throws IOException {
+    void truncationClearsTheCache() throws IOException {
         append("a");
         assertThat(isNewestInMemory()).isFalse();
         append("b");
@@ -142,7 +142,7 @@ class RecentBytesTest {
 
     /** Else a follower is given a record that was refused, in place of one that was taken. */
     @Test
-    void whatWasNotWrittenIsNeverRead() throws IOException {
+    void failedWriteIsNeverServed() throws IOException {
         close();
         FailingLogFiles files = new FailingLogFiles();
         test = new TestStore(directory, files);
@@ -171,7 +171,7 @@ class RecentBytesTest {
     }
 
     @Test
-    void aBusyLogUsesItsOwnMemoryAgainAndLeavesOthersTheirs() {
+    void busyLogReusesItsOwnBuffers() {
         TailMemory memory = new TailMemory(3 << 20);
         BatchBytes batch = Batches.of("x".repeat(600_000));
         BatchRange first = new BatchRange(0, batch.sizeBytes(), 0, 1);

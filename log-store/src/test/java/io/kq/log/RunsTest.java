@@ -35,7 +35,7 @@ class RunsTest {
     private final FailingLogFiles files = new FailingLogFiles();
 
     @Test
-    void nextBatchesOfAProducerGoInOneWrite() {
+    void consecutiveBatchesOfAProducerShareOneWrite() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             int before = files.writes;
@@ -52,7 +52,7 @@ class RunsTest {
     }
 
     @Test
-    void followerWritesWhatItIsPushedAtOnce() {
+    void followerAppendsReplicatedBatchesInOneWrite() {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             int before = files.writes;
@@ -63,7 +63,7 @@ class RunsTest {
     }
 
     @Test
-    void followerKeepsWhatCameBeforeABatchThatItRefuses() {
+    void followerKeepsTheBatchesBeforeARejectedOne() {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             List<BatchBytes> damaged =
@@ -103,8 +103,7 @@ class RunsTest {
     }
 
     @Test
-    void tornRunThatCannotBeCutBackIsNotRefusedDefinitely(@TempDir Path crashed)
-            throws IOException {
+    void tornRunThatCannotBeTruncatedHasAnUnknownOutcome(@TempDir Path crashed) throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
             files.bytesLeft = three().get(0).sizeBytes() + 30L;
@@ -165,7 +164,7 @@ class RunsTest {
     }
 
     @Test
-    void runThatFindsAnOldSegmentBeginsTheNextOne() throws IOException {
+    void runRollsAnExpiredSegment() throws IOException {
         try (TestStore test = new TestStore(directory)) {
             PartitionLog log = test.open();
             log.append(Batches.of("old"), EPOCH, NOW);

@@ -80,7 +80,7 @@ class SegmentAgeTest {
     }
 
     @Test
-    void batchesThatArriveTogetherRollAlike() {
+    void batchesInOneRunRollLikeSingleAppends() {
         List<BatchBytes> stamped = month();
         for (int offset = 0; offset < stamped.size(); offset++) {
             stamped.set(

@@ -47,7 +47,7 @@ class SlicePiecesTest {
     }
 
     @Test
-    void piecesHaveAllBatchesInOrderAndSayWhereTheyEnd() throws IOException {
+    void piecesHaveAllBatchesInOrderWithTheirNextOffsets() throws IOException {
         List<ByteBuffer> whole = Batches.batches(all(false));
         int batchBytes = whole.get(0).remaining();
         for (boolean verified : new boolean[] {false, true}) {
@@ -67,7 +67,7 @@ class SlicePiecesTest {
     }
 
     @Test
-    void oneBatchIsGivenWhateverItsSize() throws IOException {
+    void pieceHasAtLeastOneBatch() throws IOException {
         try (SlicePieces pieces = new SlicePieces(all(true));
                 LogSlice first = pieces.next(1)) {
             assertThat(first.nextOffset()).isEqualTo(2);
@@ -81,7 +81,7 @@ class SlicePiecesTest {
 
     /** A piece is sent long after the next ones were taken, and by another thread. */
     @Test
-    void whatIsNotClosedStaysReadable() throws IOException {
+    void openPieceStaysReadable() throws IOException {
         LogSlice whole = all(true);
         SlicePieces pieces = new SlicePieces(whole);
         LogSlice first = pieces.next(1);

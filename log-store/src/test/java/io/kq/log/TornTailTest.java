@@ -52,7 +52,7 @@ class TornTailTest {
     }
 
     @Test
-    void aCutOfAnyLengthKeepsTheBatchesBeforeIt() throws IOException {
+    void tornTailOfAnyLengthKeepsTheBatchesBeforeIt() throws IOException {
         byte[] whole = Files.readAllBytes(segment());
         for (int cut = whole.length - 1; cut >= firstBytes; cut--) {
             Files.write(segment(), Arrays.copyOf(whole, cut));
@@ -62,7 +62,7 @@ class TornTailTest {
     }
 
     @Test
-    void zerosBehindTheLastBatchAreCut() throws IOException {
+    void trailingZerosAreTruncated() throws IOException {
         for (int zeros : List.of(1, 60, 61, 62, 4096, 200_000)) {
             append(new byte[zeros]);
             assertCut(2, zeros);
@@ -70,7 +70,7 @@ class TornTailTest {
     }
 
     @Test
-    void garbageBehindTheLastBatchIsCut() throws IOException {
+    void trailingGarbageIsTruncated() throws IOException {
         RandomSource random = RandomSource.seeded(11);
         for (int length : List.of(1, 12, 61, 100, 5000)) {
             byte[] garbage = new byte[length];
@@ -83,7 +83,7 @@ class TornTailTest {
     }
 
     @Test
-    void aFlippedBitInTheTailIsCutThere() throws IOException {
+    void tailIsTruncatedAtAFlippedBit() throws IOException {
         byte[] whole = Files.readAllBytes(segment());
         for (int position = (int) firstBytes; position < whole.length; position++) {
             byte[] damaged = whole.clone();
@@ -128,7 +128,7 @@ class TornTailTest {
     }
 
     @Test
-    void aDamagedHeaderBelowTheRecoveryPointIsSeenWhereItIsRead() throws IOException {
+    void readDetectsCorruptHeaderBelowTheRecoveryPoint() throws IOException {
         flip(10);
         try (TestStore test = new TestStore(crashed)) {
             PartitionLog log = test.open(ONE_SEGMENT);
@@ -158,7 +158,7 @@ class TornTailTest {
     }
 
     @Test
-    void aLostCheckpointOnlyCostsReading() throws IOException {
+    void lostCheckpointOnlyCostsAScan() throws IOException {
         Files.delete(crashed.resolve("checkpoint"));
         assertThat(reopen("durable", "in the page cache").clean()).isFalse();
         byte[] whole = Files.readAllBytes(crashed.resolve("checkpoint"));

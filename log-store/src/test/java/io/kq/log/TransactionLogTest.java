@@ -81,7 +81,7 @@ class TransactionLogTest {
     }
 
     @Test
-    void aMarkerGoesOneRetentionPeriodAfterItsRecords() {
+    void markerIsRemovedOneRetentionPeriodAfterItsRecords() {
         writeThreeTransactions();
 
         compact(Compactions.ALWAYS, NOW);
@@ -213,7 +213,7 @@ class TransactionLogTest {
     }
 
     @Test
-    void markersAtTheEndAreNoLag() {
+    void trailingMarkersDoNotCountAsLag() {
         write(log, 1, batch(7, 0, 0, "a=1"));
         write(log, 1, batch(8, 0, 0, "b=1"));
         end(log, 7, 1, 1, true);

@@ -23,7 +23,7 @@ class UnsyncedCutTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-    void doesNotComeBackWithThePowerOnceARestartSaidWhereTheLogEnds(long seed) throws IOException {
+    void powerLossDoesNotUndoATruncationThatRecoveryReported(long seed) throws IOException {
         Path first = Files.createDirectories(temp.resolve("life1"));
         CrashDisk.refuseAnIndex(first);
         RandomSource random = RandomSource.seeded(seed);

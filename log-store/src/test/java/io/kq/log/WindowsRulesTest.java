@@ -95,7 +95,7 @@ class WindowsRulesTest {
     }
 
     @Test
-    void failedDeletionIsFinishedBeforeTheNewLogAndDoesNotTakeItAlong() throws IOException {
+    void failedDeletionIsFinishedFirstAndSparesTheNewLog() throws IOException {
         try (TestStore test = open(directory)) {
             deleteHalfway(test);
             disk.renamesLeft = 0;
