@@ -22,9 +22,10 @@ public record ActiveProducer(
         int coordinatorEpoch,
         long transactionStartOffset) {
 
-    /** The producers of a log, by id. Blocking. */
+    /** Lists the producers of a log, sorted by id. Blocks. */
     static List<ActiveProducer> of(PartitionLog log) {
-        // States first: if a transaction ends in between, they are too old to abort the next one.
+        // Read the states first. If a transaction ends between the two reads, their epochs are then
+        // too old to abort the producer's next transaction.
         Map<Long, ProducerState> states = log.producers();
         Map<Long, Long> open = log.transactions().openTransactions();
         return states.entrySet().stream()

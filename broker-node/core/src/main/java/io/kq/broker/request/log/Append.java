@@ -8,11 +8,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One batch that a producer wants appended. It gets exactly one outcome.
+ * A producer's batch that is to be appended. Its listener receives exactly one outcome.
  *
- * @param batch must stay valid until the turn of its {@link BatchAppender} ends
+ * @param batch must stay valid until {@link BatchAppender#end} returns
  * @param timeoutNanos how long the acknowledgement may take
- * @param transaction authorized; null unless the batch is transactional
+ * @param transaction the authorized transaction; null unless the batch is transactional
  */
 public record Append(
         BatchBytes batch,
@@ -31,10 +31,11 @@ public record Append(
         void onAppendedWithoutAck();
 
         /**
-         * Decides about a sequence above 0 from a producer of which the log has no batch.
+         * Decides whether to accept a batch with a sequence above 0 from a producer that has no
+         * batch in the log.
          *
-         * @param gap the log's rejection
-         * @return empty to append the batch anyway
+         * @param gap the log's rejection of that sequence
+         * @return the error for the producer, or empty to append the batch anyway
          */
         default Optional<RejectedException> judgeFirstBatch(
                 RejectedException gap, int leaderEpoch) {

@@ -19,13 +19,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Appends a producer's batches to the partitions that this node leads, in turns: {@link #begin},
- * any number of batches, {@link #end}. The batches of a turn for the same partition share a write
- * (ADR 37) and a push to its followers. One thread at a time.
+ * Appends producers' batches to the partitions that this node leads.
+ *
+ * <p>The caller works in iterations, each a {@link Turn}: it calls {@link #begin}, adds any number
+ * of batches, and calls {@link #end}. Within an iteration, batches for the same partition are
+ * coalesced into one write (ADR 37) and one push to the followers.
+ *
+ * <p>An appender is not thread-safe: only one thread may use it at a time.
  */
 public final class BatchAppender {
 
-    /** After a rejection the rest of a write is offered again, which must stay cheap. */
+    /** Kept small, because the rest of a write is attempted again after each rejected batch. */
     private static final int WRITE_BATCHES_MAX = 16;
 
     private final LogResources resources;
@@ -33,16 +37,16 @@ public final class BatchAppender {
     private final TransactionGate gate;
     private final Turn turn;
 
-    /** The batches that wait for the end of the turn, in the order of their first arrival. */
-    private final Map<PartitionLeader, Write> writes = new LinkedHashMap<>();
+    /** The batches that are not appended yet, by partition, in order of first arrival. */
+    private final Map<PartitionLeader, PendingWrite> writes = new LinkedHashMap<>();
 
-    // Appended in this turn, and not yet added to the node's totals.
+    // Appended in this iteration, and not yet added to the node's metrics.
     private int batchCount;
     private long recordCount;
     private long bytes;
 
-    /** Batches with the same acks and timeout, for one partition. */
-    private record Write(List<Offer> offers, List<Append.Listener> listeners) {}
+    /** Batches for one partition with the same acks, timeout and origin, and their listeners. */
+    private record PendingWrite(List<Offer> offers, List<Append.Listener> listeners) {}
 
     BatchAppender(LogResources resources, ProduceRules rules, TransactionGate gate) {
         this.resources = resources;
@@ -51,23 +55,25 @@ public final class BatchAppender {
         this.turn = new Turn(resources.clock());
     }
 
-    /** Starts a turn, and samples the time for all its batches. */
+    /** Starts an iteration, and samples the time once for all of its batches. */
     public void begin() {
         turn.begin();
     }
 
-    /** The monotonic time of the turn. */
+    /** The monotonic time at which the iteration began. */
     public long nowNanos() {
         return turn.nowNanos();
     }
 
-    /** The wall-clock time of the turn. */
+    /** The wall-clock time at which the iteration began. */
     public long nowMillis() {
         return turn.nowMillis();
     }
 
     /**
-     * Adds a batch, whose records are read only if its topic or its header requires it.
+     * Adds a batch. Its records are parsed only if its topic or its header requires that. If
+     * validation is expensive, the batch goes to a worker thread, and later batches of the same
+     * route queue behind it.
      *
      * @param route {@linkplain ProduceRoute#resolve resolved} to this node
      * @throws RejectedException the batch is invalid; its listener is not called
@@ -84,7 +90,12 @@ public final class BatchAppender {
         add(leader, append, leader.validator().validateIfNeeded(append.batch(), turn.nowMillis()));
     }
 
-    /** Adds {@code stored}, which is what validation made of the batch. Throws as above. */
+    /**
+     * Adds a validated batch. A transactional batch may first wait in the {@link TransactionGate}.
+     *
+     * @param stored the bytes to append, which validation may have recompressed
+     * @throws RejectedException the batch is rejected; its listener is not called
+     */
     void add(PartitionLeader leader, Append append, BatchBytes stored) {
         requireReplicable(stored);
         leader.reads().holds().admit(leader, stored);
@@ -104,17 +115,17 @@ public final class BatchAppender {
             return;
         }
         add(leader, offer, append.listener());
-        // A recompressed batch takes memory that no request was charged for.
+        // No request was charged for the memory of a recompressed batch, so append it now.
         if (stored.sizeBytes() != append.batch().sizeBytes()) {
             flush(leader);
         }
     }
 
-    /** Adds a batch that has passed every check but those of its log. */
+    /** Adds a batch that has passed all checks except those of the leader and its log. */
     void add(PartitionLeader leader, Offer offer, Append.Listener listener) {
-        Write write =
+        PendingWrite write =
                 writes.computeIfAbsent(
-                        leader, first -> new Write(new ArrayList<>(), new ArrayList<>()));
+                        leader, first -> new PendingWrite(new ArrayList<>(), new ArrayList<>()));
         if (!write.offers().isEmpty() && !offer.isLike(write.offers().get(0))) {
             flush(leader, write);
         }
@@ -152,13 +163,13 @@ public final class BatchAppender {
     }
 
     private void flush(PartitionLeader leader) {
-        Write write = writes.get(leader);
+        PendingWrite write = writes.get(leader);
         if (write != null) {
             flush(leader, write);
         }
     }
 
-    private void flush(PartitionLeader leader, Write write) {
+    private void flush(PartitionLeader leader, PendingWrite write) {
         try {
             int done = 0;
             while (done < write.offers().size()) {
@@ -171,17 +182,18 @@ public final class BatchAppender {
     }
 
     /** Returns how many batches, from {@code first} on, were appended or rejected. */
-    private int appendFrom(int first, PartitionLeader leader, Write write) {
+    private int appendFrom(int first, PartitionLeader leader, PendingWrite write) {
         List<Offer> offers = write.offers();
         int count;
         try {
             count = leader.append(first == 0 ? offers : offers.subList(first, offers.size()), turn);
         } catch (RejectedException rejection) {
             if (rejection.metadata().containsKey(ProducerTable.FIRST_BATCH)) {
-                return retryAsContinuing(first, leader, write, rejection);
+                return retryWithAnySequence(first, leader, write, rejection);
             }
-            // After a torn write any of them may be in the log. Offered again, they would meet a
-            // failed log and be rejected as definitely not written.
+            // After an indefinite failure, such as a torn write, any of the batches may be in the
+            // log. A second attempt would find a failed log, and wrongly report them as not
+            // written.
             int end = rejection.definite() ? first + 1 : offers.size();
             write.listeners()
                     .subList(first, end)
@@ -202,9 +214,12 @@ public final class BatchAppender {
         return count;
     }
 
-    /** Offers one batch again if its listener allows it any first sequence, or else rejects it. */
-    private int retryAsContinuing(
-            int index, PartitionLeader leader, Write write, RejectedException gap) {
+    /**
+     * Handles an unknown producer's batch whose sequence is above 0: appends it again with any
+     * sequence allowed if its listener agrees, and rejects it otherwise.
+     */
+    private int retryWithAnySequence(
+            int index, PartitionLeader leader, PendingWrite write, RejectedException gap) {
         Append.Listener listener = write.listeners().get(index);
         Optional<RejectedException> rejection = listener.judgeFirstBatch(gap, leader.leaderEpoch());
         if (rejection.isPresent()) {
@@ -213,10 +228,10 @@ public final class BatchAppender {
         }
         Offer offer = write.offers().get(index);
         Offer again = offer.with(offer.batch(), new AppendOrigin.Continuing(offer.origin()));
-        return appendFrom(0, leader, new Write(List.of(again), List.of(listener)));
+        return appendFrom(0, leader, new PendingWrite(List.of(again), List.of(listener)));
     }
 
-    /** Appends what is left, then wakes followers, listeners and consumers. */
+    /** Appends the remaining batches, then wakes followers, listeners and consumers. */
     public void end() {
         try {
             flush();

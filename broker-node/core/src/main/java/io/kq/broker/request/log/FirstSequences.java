@@ -6,10 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The lowest sequence with which recent producers have tried to open a transaction in a partition.
- * A log accepts any sequence from a producer that it has forgotten. If the coordinator is
- * unavailable for a first batch, the second would otherwise be appended, and the retry of the first
- * rejected for good. Any thread.
+ * Remembers the lowest sequence with which each recent producer has tried to open a transaction in
+ * a partition. Thread-safe.
+ *
+ * <p>A log accepts any sequence from a producer that it has forgotten. Suppose that a producer's
+ * first batch is rejected because the coordinator is unavailable. Without this record, its second
+ * batch would be appended, and the retry of the first would be rejected permanently.
  */
 final class FirstSequences {
     private static final int ENTRIES_MAX = 4096;
@@ -20,7 +22,7 @@ final class FirstSequences {
     private record Key(
             TopicIdPartition partition, int leaderEpoch, long producerId, short producerEpoch) {}
 
-    /** Takes note of a batch, and returns the lowest sequence so far. */
+    /** Records the batch's base sequence, and returns the producer's lowest one so far. */
     synchronized int offer(TopicIdPartition partition, int leaderEpoch, RecordBatchHeader header) {
         Key key = new Key(partition, leaderEpoch, header.producerId(), header.producerEpoch());
         int sequence = lowest.merge(key, header.baseSequence(), Math::min);
@@ -30,7 +32,10 @@ final class FirstSequences {
         return sequence;
     }
 
-    /** Forgets the producer if this confirmed batch is its first: the log will know it. */
+    /**
+     * Forgets the producer if the confirmed batch has its lowest sequence, because the log tracks
+     * the producer from that batch on.
+     */
     synchronized void confirm(
             TopicIdPartition partition, int leaderEpoch, RecordBatchHeader header) {
         Key key = new Key(partition, leaderEpoch, header.producerId(), header.producerEpoch());

@@ -16,25 +16,28 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of one produce stream for one partition that a worker must recompress, or check
- * against the schema registry. While any is held, later ones queue behind it, which keeps their
- * order. Their memory stays charged to the stream until they have an outcome. A cancelled stream
- * gives that charge back while its batches still wait, so the copies are charged to the heap as
- * well.
+ * Queues the batches of one gRPC produce stream and partition that a worker thread must recompress
+ * or check against the schema registry. While the queue is not empty, later batches join it, which
+ * preserves their order. Workers process one batch of the queue at a time. Thread-safe.
+ *
+ * <p>A batch stays charged to its stream until it has an outcome. A cancelled stream releases that
+ * charge while its batches are still queued, so the copies are also charged to the node's request
+ * heap.
  */
 final class HeldBatches {
 
-    /** What a batch takes besides its bytes, with its listener. */
+    /** The estimated memory of a queued batch and its listener, in addition to its bytes. */
     private static final int BATCH_OVERHEAD_BYTES = 512;
 
-    private record Held(PartitionLeader leader, Append append, boolean slow, Reservation memory) {}
+    private record QueuedBatch(
+            PartitionLeader leader, Append append, boolean slow, Reservation memory) {}
 
     private final LogResources resources;
     private final TransactionGate transactions;
     private final HeapBudget budget;
 
-    /** Guarded by this. The first is being checked, and leaves once it has been appended. */
-    private final Deque<Held> queue = new ArrayDeque<>();
+    /** Guarded by this. The head is being processed, and is removed once appended or rejected. */
+    private final Deque<QueuedBatch> queue = new ArrayDeque<>();
 
     HeldBatches(LogResources resources, TransactionGate transactions, RequestHeap heap) {
         this.resources = resources;
@@ -47,7 +50,7 @@ final class HeldBatches {
     }
 
     /**
-     * Copies the batch, whose listener then gets its outcome from another thread.
+     * Queues a copy of the batch. Its listener receives the outcome on another thread.
      *
      * @param slow see {@link io.kq.log.BatchValidator#isSlow}
      * @throws RejectedException OVERLOADED; the listener is not called
@@ -60,8 +63,8 @@ final class HeldBatches {
                     ErrorCode.OVERLOADED,
                     "the node has no memory for a batch that waits to be validated");
         }
-        Held held =
-                new Held(
+        QueuedBatch held =
+                new QueuedBatch(
                         leader,
                         new Append(
                                 BatchBytes.of(append.batch().toContiguous()),
@@ -80,7 +83,7 @@ final class HeldBatches {
         start(held);
     }
 
-    private void start(Held held) {
+    private void start(QueuedBatch held) {
         SchemaGate gate = resources.gate();
         Executor workers = held.slow() ? gate::executeCostly : gate::execute;
         var unused =
@@ -94,7 +97,7 @@ final class HeldBatches {
                                                         : SchemaGate.rejection(failure)));
     }
 
-    private CompletableFuture<Void> checkAndAppend(Held held) {
+    private CompletableFuture<Void> checkAndAppend(QueuedBatch held) {
         BatchBytes stored =
                 held.leader()
                         .validator()
@@ -112,10 +115,13 @@ final class HeldBatches {
                         });
     }
 
-    /** A retriable failure takes the batches behind it along: each would wait as long in vain. */
+    /**
+     * Removes the head of the queue and starts the next batch. A retriable failure also rejects all
+     * queued batches, because each would wait just as long and then fail too.
+     */
     private void finish(@Nullable RejectedException rejection) {
-        List<Held> finished = new ArrayList<>();
-        Held next;
+        List<QueuedBatch> finished = new ArrayList<>();
+        QueuedBatch next;
         synchronized (this) {
             do {
                 finished.add(queue.remove());

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the commit markers that bumped their producer's epoch and that nothing of the producer
- * follows. A marker is written only after its outcome is decided, so one that is not replicated
- * counts too. Any thread.
+ * Finds the commit markers that bumped their producer's epoch and are that producer's last entry in
+ * a partition. A marker is written only after the transaction's outcome is decided, so an
+ * unreplicated marker counts too. Any thread may call it.
  */
 public final class LastCommits {
     private final LogResources resources;
@@ -28,7 +28,7 @@ public final class LastCommits {
     }
 
     /**
-     * Looks in this node's replicas. Fails with NOT_READY if one of them is not open.
+     * Searches this node's replicas on a lookup thread. Fails with NOT_READY if one is not open.
      *
      * @throws RejectedException OVERLOADED
      */

@@ -32,10 +32,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
-/** The entry to this node's partitions, shared by all listeners. Any thread; never blocks. */
+/**
+ * The entry point for produce, fetch and the other requests to this node's partitions. All
+ * listeners share one instance, which owns the validation and read threads and creates the objects
+ * that serve a single connection, stream or request.
+ *
+ * <p>Any thread may call it, and no method blocks.
+ */
 public final class LogOperations implements AutoCloseable {
 
-    /** Each connection has at most one batch in the queue. */
+    /** A connection has at most one batch in a validation queue. */
     private static final int VALIDATIONS_WAITING_MAX = 10_000;
 
     private final MemoryPlan memory;
@@ -47,7 +53,7 @@ public final class LogOperations implements AutoCloseable {
     private final ExecutorService validators;
     private final ExecutorService costlyValidators;
 
-    /** Operations on the partitions of {@code registry}, which the caller closes before this. */
+    /** Serves the partitions of {@code registry}, which the caller must close first. */
     public LogOperations(
             PartitionRegistry registry,
             MetadataSource metadata,
@@ -82,7 +88,7 @@ public final class LogOperations implements AutoCloseable {
     }
 
     /**
-     * Limits a request in which each partition costs a read, a search or a deletion.
+     * Limits the size of a request in which each partition costs a read, a search or a deletion.
      *
      * @throws RejectedException INVALID_ARGUMENT
      */
@@ -106,7 +112,10 @@ public final class LogOperations implements AutoCloseable {
         SchemaGate.protect(topic);
     }
 
-    /** The error that ends a subscription of {@link #openStream}, as the caller may see it. */
+    /**
+     * Converts the error that ends a subscription of {@link #openStream} into what the caller may
+     * see.
+     */
     public static RejectedException presented(RequestContext context, RejectedException rejection) {
         return PartitionRouter.presented(context, rejection);
     }
@@ -116,12 +125,12 @@ public final class LogOperations implements AutoCloseable {
         resources.gate().use(registry);
     }
 
-    /** The way of a produce stream to one partition. */
+    /** Creates the route from one produce stream to one partition. */
     public ProduceRoute produceRoute(RequestContext context, TopicPartition partition) {
         return new ProduceRoute(resources, context, partition);
     }
 
-    /** An appender for one produce stream, by {@link ProduceRules#GRPC}. */
+    /** Creates an appender for one produce stream, which applies {@link ProduceRules#GRPC}. */
     public BatchAppender appender() {
         return new BatchAppender(resources, ProduceRules.GRPC, gate);
     }
@@ -136,7 +145,7 @@ public final class LogOperations implements AutoCloseable {
                 validators);
     }
 
-    /** A fetch stream, whose subscriptions end when their permission is revoked. */
+    /** Opens a fetch stream. A subscription ends when its permission is revoked. */
     public CreditedSession<FetchTarget> openStream(RequestContext context, FetchSink sink) {
         return resources
                 .reads()
@@ -160,7 +169,7 @@ public final class LogOperations implements AutoCloseable {
         return source.get();
     }
 
-    /** An empty unary fetch. */
+    /** Creates a unary fetch, to which the caller adds partitions. */
     public RecordPoll poll(RequestContext context) {
         return new RecordPoll(resources, context);
     }
@@ -186,7 +195,7 @@ public final class LogOperations implements AutoCloseable {
         return resources.reads();
     }
 
-    /** An empty set of offset lookups. */
+    /** Creates the offset lookups of one request, to which the caller adds partitions. */
     public OffsetLookups offsets(RequestContext context) {
         return new OffsetLookups(resources, context);
     }
@@ -207,13 +216,16 @@ public final class LogOperations implements AutoCloseable {
         return markers;
     }
 
-    /** For the transaction coordinator: writes markers here, or through {@code remote}. */
+    /**
+     * A writer for the transaction coordinator, which reaches other nodes' partitions through
+     * {@code remote}.
+     */
     public MarkerWriter markers(RemoteMarkers remote) {
         return (partition, marker, epochBumped) ->
                 markers.write(partition, marker, epochBumped, remote);
     }
 
-    /** The newest metadata, by which requests are routed. */
+    /** The latest metadata image, which is used to route requests. */
     public MetadataImage image() {
         return resources.metadata().image();
     }
@@ -231,12 +243,12 @@ public final class LogOperations implements AutoCloseable {
         return resources.traffic();
     }
 
-    /** Where short deferred work runs. */
+    /** The event loop for timers and short deferred work. */
     public EventLoop timers() {
         return resources.registry().timers();
     }
 
-    /** Ends the background threads. Close the listeners first. */
+    /** Stops the background threads. Close the listeners first. */
     @Override
     public void close() {
         validators.shutdown();

@@ -9,7 +9,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 
-/** What the operations of this package share. */
+/** The node-wide dependencies that the operations of this package share. */
 record LogResources(
         PartitionRegistry registry,
         MetadataSource metadata,
@@ -19,8 +19,9 @@ record LogResources(
         SchemaGate gate) {
 
     /**
-     * An older node would replicate transactional batches without tracking them, and would append
-     * forwarded plain records outside their transaction.
+     * Checks that {@code metadata.version} allows transactions. An older node would replicate
+     * transactional batches without tracking them, and would append forwarded plain records outside
+     * their transaction.
      *
      * @throws RejectedException UPGRADE_NEEDED
      */

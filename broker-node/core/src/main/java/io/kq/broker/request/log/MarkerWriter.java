@@ -4,7 +4,7 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.TransactionMarker;
 import java.util.concurrent.CompletableFuture;
 
-/** The partition leaders, as the transaction coordinator sees them. Any thread. */
+/** Writes the transaction coordinator's markers to partition leaders. Any thread may call it. */
 @FunctionalInterface
 public interface MarkerWriter {
     /**

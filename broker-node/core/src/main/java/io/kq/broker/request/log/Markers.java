@@ -22,9 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Ends transactions in partitions, for their coordinator or for an operator. Any thread. */
+/**
+ * Writes transaction markers, like Kafka's WriteTxnMarkers: for the transaction coordinator, for an
+ * operator who aborts a hanging transaction, and for the node itself. Markers are appended with
+ * acks=all on the calling thread, which may be any thread.
+ */
 public final class Markers {
-    /** How long a leader waits for its followers. */
+    /** How long the leader waits for a marker to be replicated. */
     private static final Duration ACK_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration CALL_TIMEOUT = ACK_TIMEOUT.plusSeconds(1);
@@ -35,7 +39,7 @@ public final class Markers {
         this.resources = resources;
     }
 
-    /** {@link MarkerWriter#write} */
+    /** Implements {@link MarkerWriter#write}. */
     CompletableFuture<Void> write(
             TopicIdPartition partition,
             TransactionMarker marker,
@@ -59,13 +63,13 @@ public final class Markers {
     /** As {@link MarkerWriter#write}, for a coordinator on another node. */
     public CompletableFuture<Void> writeLocally(
             TopicIdPartition partition, TransactionMarker marker, boolean epochBumped) {
-        return locally(partition, marker, new AppendOrigin.Coordinator(epochBumped));
+        return appendIfLeader(partition, marker, new AppendOrigin.Coordinator(epochBumped));
     }
 
     /**
-     * Replaces a lost marker in a partition that this node leads. Fails with INVALID_TXN_STATE if
-     * the producer has written there in a later leader epoch than the upload's. May block on the
-     * disk.
+     * Rewrites a lost marker in a partition that this node leads, with the outcome that an upload
+     * to the remote tier recorded. Fails with INVALID_TXN_STATE if the producer has written to the
+     * partition in a later leader epoch than the upload's. May block on the disk.
      */
     public CompletableFuture<Void> endAsUploaded(OpenTransaction open, UploadedOutcome outcome) {
         long endOffset =
@@ -75,15 +79,16 @@ public final class Markers {
                         .log()
                         .endOffsetForEpoch(outcome.leaderEpoch())
                         .endOffset();
-        // The same epoch, because a bumped one would tell a CommitSearch of a commit in all
-        // partitions. The number is at most the lost marker's, so later markers still count.
+        // Keep the producer epoch: a bumped one would make a CommitSearch infer a commit in all
+        // partitions. The coordinator epoch is at most that of the lost marker, so later markers
+        // are still accepted.
         TransactionMarker marker =
                 new TransactionMarker(
                         open.producerId(),
                         open.producerEpoch(),
                         outcome.committed(),
                         open.coordinatorEpoch() + 1);
-        return locally(open.partition(), marker, new AppendOrigin.Tier(endOffset));
+        return appendIfLeader(open.partition(), marker, new AppendOrigin.Tier(endOffset));
     }
 
     /** Aborts a transaction in a partition that this node leads, for the node itself. */
@@ -91,7 +96,7 @@ public final class Markers {
         TransactionMarker marker =
                 new TransactionMarker(
                         open.producerId(), open.producerEpoch(), false, open.coordinatorEpoch());
-        return locally(open.partition(), marker, AppendOrigin.OPERATOR);
+        return appendIfLeader(open.partition(), marker, AppendOrigin.OPERATOR);
     }
 
     /**
@@ -138,7 +143,7 @@ public final class Markers {
         return result;
     }
 
-    private CompletableFuture<Void> locally(
+    private CompletableFuture<Void> appendIfLeader(
             TopicIdPartition partition, TransactionMarker marker, AppendOrigin origin) {
         try {
             PartitionRoute route = route(partition);
@@ -146,7 +151,7 @@ public final class Markers {
                     ? append(leader, marker, origin)
                     : CompletableFuture.failedFuture(((RemoteLeader) route).notLeader());
         } catch (RejectedException rejection) {
-            // The caller knows the partition, so this node's metadata may only be behind.
+            // The caller knows that the partition exists, so this node's metadata may be stale.
             boolean unknown = rejection.code().isUnknownPartition();
             return CompletableFuture.failedFuture(unknown ? notReady(rejection) : rejection);
         }
@@ -177,7 +182,7 @@ public final class Markers {
                             + ", epoch "
                             + marker.producerEpoch());
         }
-        Replicated replicated = new Replicated(new CompletableFuture<>());
+        MarkerAck ack = new MarkerAck(new CompletableFuture<>());
         Turn turn = new Turn(resources.clock());
         turn.begin();
         try {
@@ -186,17 +191,17 @@ public final class Markers {
                             marker.toBatch(turn.nowMillis()),
                             Acks.ALL,
                             ACK_TIMEOUT.toNanos(),
-                            replicated,
+                            ack,
                             true,
                             origin);
             leader.append(List.of(offer), turn);
         } finally {
             turn.end();
         }
-        return replicated.result();
+        return ack.result();
     }
 
-    private record Replicated(CompletableFuture<Void> result) implements AckListener {
+    private record MarkerAck(CompletableFuture<Void> result) implements AckListener {
         @Override
         public void onAcknowledged(AppendOutcome outcome, long logStartOffset) {
             result.complete(null);

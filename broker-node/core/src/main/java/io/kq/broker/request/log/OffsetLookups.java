@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The offset lookups of one request. Add them on one thread, then call {@link #start}. Those that
- * may block run one after the other on a lookup thread, so that a request takes one place in its
- * queue.
+ * The offset lookups of one request, such as ListOffsets or OffsetForLeaderEpoch. Add them on one
+ * thread, then call {@link #start}. A lookup that cannot block completes immediately. The others
+ * run sequentially on a lookup thread, so that a request takes only one slot in that pool's queue.
  */
 public final class OffsetLookups {
 
@@ -33,7 +33,7 @@ public final class OffsetLookups {
     private final LogResources resources;
     private final PartitionRouter router;
     private final List<Runnable> blocking = new ArrayList<>();
-    private volatile BooleanSupplier abandoned = () -> false;
+    private volatile BooleanSupplier isCancelled = () -> false;
 
     OffsetLookups(LogResources resources, RequestContext context) {
         this.resources = resources;
@@ -81,7 +81,7 @@ public final class OffsetLookups {
                     }
                     TimestampAndOffset found = search(log, spec);
                     boolean blocks = found.offset() >= 0 && !log.isOfThisEpoch(found.offset());
-                    return compute(blocks, withEpochIfKnownSoon(log, found));
+                    return compute(blocks, withBestEffortEpoch(log, found));
                 });
     }
 
@@ -101,7 +101,7 @@ public final class OffsetLookups {
      * @throws RejectedException OVERLOADED
      */
     public void start(BooleanSupplier cancelled) {
-        abandoned = cancelled;
+        isCancelled = cancelled;
         if (blocking.isEmpty()) {
             return;
         }
@@ -128,18 +128,22 @@ public final class OffsetLookups {
 
     private <T> CompletableFuture<T> compute(boolean blocks, Supplier<T> lookup) {
         return blocks
-                ? repeated(CompletableFuture.supplyAsync(lookup, blocking::add), lookup)
+                ? retryAfterDownload(CompletableFuture.supplyAsync(lookup, blocking::add), lookup)
                 : CompletableFuture.completedFuture(lookup.get());
     }
 
-    /** A lookup that needs a download leaves its thread, and runs again afterwards. */
-    private <T> CompletableFuture<T> repeated(CompletableFuture<T> attempt, Supplier<T> lookup) {
+    /**
+     * Retries a lookup that needs a download from remote storage. It holds no thread while it
+     * waits.
+     */
+    private <T> CompletableFuture<T> retryAfterDownload(
+            CompletableFuture<T> attempt, Supplier<T> lookup) {
         return attempt.exceptionallyCompose(
                 failure -> {
                     if (failure.getCause() instanceof RemoteMissException miss
-                            && !abandoned.getAsBoolean()) {
+                            && !isCancelled.getAsBoolean()) {
                         Executor threads = resources.reads()::lookUp;
-                        return repeated(
+                        return retryAfterDownload(
                                 miss.ready().thenApplyAsync(ready -> lookup.get(), threads),
                                 lookup);
                     }
@@ -147,8 +151,11 @@ public final class OffsetLookups {
                 });
     }
 
-    /** The epoch is optional, so a store that hangs must not hold up the log start offset. */
-    private static Supplier<ListedOffset> withEpochIfKnownSoon(
+    /**
+     * Waits for at most one download, and then reports epoch -1. The epoch is optional, so an
+     * object store that hangs must not block a lookup of the log start offset.
+     */
+    private static Supplier<ListedOffset> withBestEffortEpoch(
             LeaderLog log, TimestampAndOffset found) {
         AtomicBoolean waited = new AtomicBoolean();
         return () -> {

@@ -5,7 +5,7 @@ import io.kq.broker.partition.Isolation;
 /**
  * The offset that a lookup asks for.
  *
- * @param timestampMillis of {@link Kind#TIMESTAMP}
+ * @param timestampMillis the timestamp to search for, if the kind is {@link Kind#TIMESTAMP}
  */
 public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
     public static final OffsetSpec EARLIEST = new OffsetSpec(Kind.EARLIEST, -1);
@@ -16,13 +16,13 @@ public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
     public static final OffsetSpec LATEST_TIERED = new OffsetSpec(Kind.LATEST_TIERED, -1);
     public static final OffsetSpec PENDING_UPLOAD = new OffsetSpec(Kind.PENDING_UPLOAD, -1);
 
-    /** What is looked for. Only committed records count. */
+    /** The kind of offset to find. Only records below the high watermark count. */
     public enum Kind {
         /** The log start offset. */
         EARLIEST,
-        /** The high watermark, or the last stable offset for a caller that reads committed. */
+        /** The high watermark, or the last stable offset with {@code read_committed}. */
         LATEST,
-        /** The same, before the transaction markers that directly precede it. */
+        /** Like {@link #LATEST}, but before any transaction markers that directly precede it. */
         RECORDS_END,
         /** The first record with at least a given timestamp. */
         TIMESTAMP,
@@ -40,7 +40,7 @@ public record OffsetSpec(Kind kind, long timestampMillis, Isolation isolation) {
         this(kind, timestampMillis, Isolation.READ_UNCOMMITTED);
     }
 
-    /** The same lookup among the records that an isolation level reaches. */
+    /** Returns this lookup with another isolation level. */
     public OffsetSpec within(Isolation level) {
         return new OffsetSpec(kind, timestampMillis, level);
     }

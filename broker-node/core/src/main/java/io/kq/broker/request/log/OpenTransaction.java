@@ -6,7 +6,7 @@ import io.kq.protocol.record.TransactionMarker;
 /**
  * A transaction that has records in a partition, and no marker yet.
  *
- * @param coordinatorEpoch of the producer's last marker in the partition; -1: none
+ * @param coordinatorEpoch that of the producer's last marker in the partition; -1 if it has none
  */
 public record OpenTransaction(
         TopicIdPartition partition,
@@ -16,9 +16,9 @@ public record OpenTransaction(
         long firstOffset) {
 
     /**
-     * Whether a marker from another partition commits this transaction. Only a marker that bumped
-     * the epoch shows that: on the explicit path, one with the same epoch may be an earlier
-     * transaction's.
+     * Whether a marker from another partition proves that this transaction committed. Only a marker
+     * that bumped the producer epoch does. A client that adds partitions explicitly keeps its epoch
+     * across transactions, so a marker with the same epoch may belong to an earlier one.
      */
     public boolean isCommittedBy(TransactionMarker marker) {
         return marker.commit()

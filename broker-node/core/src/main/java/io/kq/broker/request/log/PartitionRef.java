@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A partition as a request names it: by topic name, by topic id, or by both.
  *
- * @param topic null: the topic with {@code topicId}
- * @param topicId null: whichever topic has the name
+ * @param topic null if the request has only the id
+ * @param topicId null to accept whichever topic has the name
  */
 public record PartitionRef(@Nullable String topic, @Nullable UUID topicId, int partition)
         implements Comparable<PartitionRef> {
@@ -39,7 +39,7 @@ public record PartitionRef(@Nullable String topic, @Nullable UUID topicId, int p
         return new PartitionRef(null, topicId, partition);
     }
 
-    /** The topic's name: as given, or else that of the id in the image; null if it has none. */
+    /** The topic name from the request, or else from the image; null if the id is unknown. */
     @Nullable String nameIn(MetadataImage image) {
         return topic != null ? topic : image.topicNames().get(topicId);
     }
@@ -49,7 +49,10 @@ public record PartitionRef(@Nullable String topic, @Nullable UUID topicId, int p
         return Optional.ofNullable(nameIn(image)).flatMap(image::topic);
     }
 
-    /** Clients choose the hash codes, and a hash map stays fast only if it can order equal ones. */
+    /**
+     * Lets a hash map order colliding keys. Clients choose the names, and could otherwise slow it
+     * down with equal hash codes.
+     */
     @Override
     public int compareTo(PartitionRef other) {
         return ORDER.compare(this, other);

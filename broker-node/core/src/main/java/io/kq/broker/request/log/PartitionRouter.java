@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Authorizes the partitions of one request, each topic once, and finds their leaders. One thread at
- * a time; never blocks.
+ * Authorizes the partitions of one request and finds their leaders. Each topic is authorized only
+ * once. One thread may use a router at a time, and no method blocks.
  */
 final class PartitionRouter {
 
@@ -40,22 +40,22 @@ final class PartitionRouter {
     }
 
     /**
-     * Where the partition is led.
+     * Authorizes the partition and returns its leader, which is local or remote.
      *
      * @throws RejectedException the caller is denied, or there is no such partition or leader
      */
     PartitionRoute route(PartitionRef ref) {
-        return locate(resources, context, authorized(ref), ref);
+        return locate(resources, context, authorizeAndResolveName(ref), ref);
     }
 
     /**
-     * Where a consumer's read of the partition goes.
+     * Authorizes the partition and returns the replica that serves a consumer's read.
      *
-     * @param routing given the name of the topic, once that is authorized
+     * @param routing receives the topic's name once it is authorized
      * @throws RejectedException as {@link #route}
      */
     ReadRoute routeRead(PartitionRef ref, Function<String, ReadRoute> routing) {
-        String topic = authorized(ref);
+        String topic = authorizeAndResolveName(ref);
         limitSuggestions(context, resources.metadata().image(), topic);
         try {
             return routing.apply(topic);
@@ -64,15 +64,15 @@ final class PartitionRouter {
         }
     }
 
-    /** The same by the rules of {@link ReadRouting}. */
+    /** Authorizes a consumer's read, and routes it with {@link ReadRouting}. */
     ReadRoute routeRead(PartitionRef ref, ReadOptions options) {
         ReadRouting routing = resources.registry().readRouting();
         return routeRead(
                 ref, topic -> routing.route(topic, ref.partition(), ref.topicId(), options));
     }
 
-    /** The name of the partition's topic. */
-    private String authorized(PartitionRef ref) {
+    /** Authorizes the partition's topic and returns its name. */
+    private String authorizeAndResolveName(PartitionRef ref) {
         MetadataImage image = resources.metadata().image();
         String topic = ref.nameIn(image);
         if (topic == null) {
@@ -84,7 +84,8 @@ final class PartitionRouter {
     }
 
     /**
-     * Rejects an unknown topic before routing would search for a similar name.
+     * Rejects an unknown topic early if the request may get no further name suggestions, because
+     * routing would run an expensive search for a similar name.
      *
      * @throws RejectedException TOPIC_NOT_FOUND
      */
@@ -95,7 +96,7 @@ final class PartitionRouter {
     }
 
     /**
-     * The leader on this node, for a caller that is never forwarded.
+     * Returns the leader on this node, for a request that is never forwarded.
      *
      * @param currentEpoch the leader epoch that the caller knows; negative: none
      * @throws RejectedException as {@link #route}; NOT_LEADER, FENCED_LEADER_EPOCH,
@@ -123,7 +124,7 @@ final class PartitionRouter {
     }
 
     /**
-     * Does nothing if the caller may apply the operation to the topic.
+     * Checks that the caller may apply the operation to the topic.
      *
      * @throws RejectedException the denial
      */
@@ -150,7 +151,10 @@ final class PartitionRouter {
         }
     }
 
-    /** A routing error as the caller may see it. */
+    /**
+     * Converts a routing error into what the caller may see. It drops a suggested topic name that
+     * the caller may not describe.
+     */
     static RejectedException presented(RequestContext context, RejectedException rejection) {
         // The forwarding node knew the partition, so this node's metadata lags.
         if (context.isForwarded() && rejection.code().isUnknownPartition()) {

@@ -18,13 +18,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request in a {@link ProducePipeline}. Its batches get their outcomes on any thread; everything
- * else belongs to the pipeline's event loop.
+ * A produce request in a {@link ProducePipeline}. It collects one result per batch, and completes
+ * when it has all of them.
+ *
+ * <p>Results may arrive on any thread. All other state is confined to the pipeline's event loop.
  */
 public final class PendingProduce {
 
     private final LogResources resources;
-    private final RejectedSequences rejected;
+    private final RejectedSequences rejectedSequences;
     private final ProduceCommand command;
     private final PartitionRouter router;
     private final RequestContext context;
@@ -32,7 +34,7 @@ public final class PendingProduce {
     private final Duration delay;
     private final long arrivedNanos;
 
-    /** Each element is written once, before {@link #missingCount} falls. */
+    /** Each element is written once, before {@link #missingCount} is decremented. */
     private final AppendResult[] results;
 
     private final AtomicInteger missingCount;
@@ -41,7 +43,7 @@ public final class PendingProduce {
     private int nextIndex;
 
     /** Whether the batches' bytes may still be read. */
-    private boolean inUse = true;
+    private boolean bytesInUse = true;
 
     private boolean abandoned;
     private boolean transactionChecked;
@@ -49,12 +51,12 @@ public final class PendingProduce {
 
     PendingProduce(
             LogResources resources,
-            RejectedSequences rejected,
+            RejectedSequences rejectedSequences,
             RequestContext context,
             ProduceCommand command,
             Duration delay) {
         this.delay = delay;
-        this.rejected = rejected;
+        this.rejectedSequences = rejectedSequences;
         this.resources = resources;
         this.command = command;
         this.router = new PartitionRouter(resources, context, Operation.PRODUCE);
@@ -68,12 +70,15 @@ public final class PendingProduce {
         }
     }
 
-    /** The outcomes, in the order of the batches. Their bytes are not read once it completes. */
+    /**
+     * The results, in the order of the batches. After completion, the request's bytes are no longer
+     * read.
+     */
     public CompletableFuture<List<AppendResult>> results() {
         return completion;
     }
 
-    /** How long the request waits for the caller's quota before it starts. */
+    /** How long the request is throttled before its batches are appended. */
     public Duration delay() {
         return delay;
     }
@@ -83,20 +88,23 @@ public final class PendingProduce {
         return throttled ? context.charge(Operation.PRODUCE, 0) : Duration.ZERO;
     }
 
-    /** The caller is gone. The batches are still appended, but no acknowledgement is awaited. */
+    /**
+     * Called when the client has disconnected. The batches are still appended, but the request does
+     * not wait for their acknowledgements.
+     */
     public void abandon() {
         abandoned = true;
         completeIfAbandoned();
     }
 
-    /** Every batch has been appended or rejected. */
+    /** Called when every batch has been appended or rejected, so its bytes are no longer needed. */
     void release() {
-        inUse = false;
+        bytesInUse = false;
         completeIfAbandoned();
     }
 
     private void completeIfAbandoned() {
-        if (abandoned && !inUse) {
+        if (abandoned && !bytesInUse) {
             completion.completeExceptionally(
                     new RejectedException(ErrorCode.NOT_READY, "the connection is closing")
                             .indefinite());
@@ -111,7 +119,7 @@ public final class PendingProduce {
         return new Batch(nextIndex++);
     }
 
-    /** A denial is audited once for the request. */
+    /** Authorizes the transactional id once per request, so that a denial is audited once. */
     private TransactionClaim authorizedTransaction() {
         TransactionClaim transaction = Objects.requireNonNull(command.transaction());
         if (!transactionChecked) {
@@ -143,7 +151,7 @@ public final class PendingProduce {
             try {
                 return router.leader(partition(), -1);
             } catch (RejectedException rejection) {
-                if (isRetried(rejection)) {
+                if (clientRetries(rejection)) {
                     header = headerIfValid();
                 }
                 throw rejection;
@@ -162,13 +170,14 @@ public final class PendingProduce {
             }
         }
 
-        private static boolean isRetried(RejectedException rejection) {
+        private static boolean clientRetries(RejectedException rejection) {
             return rejection.code().isRetriable() || rejection.code().isUnknownPartition();
         }
 
         @Override
         public Optional<RejectedException> judgeFirstBatch(RejectedException gap, int leaderEpoch) {
-            if (!rejected.mayOvertake(partition(), Objects.requireNonNull(header), leaderEpoch)) {
+            if (!rejectedSequences.mayOvertake(
+                    partition(), Objects.requireNonNull(header), leaderEpoch)) {
                 return Optional.empty();
             }
             // Every client retries this error, and knows that the batch was not written.
@@ -215,7 +224,7 @@ public final class PendingProduce {
         public void onRejected(RejectedException rejection) {
             // Any error counts: clients also resend a damaged batch, and split a large one.
             if (header != null && header.isIdempotent()) {
-                rejected.onRejected(partition(), header);
+                rejectedSequences.onRejected(partition(), header);
             }
             resources.traffic().failed(rejection.code().name());
             complete(AppendResult.rejected(rejection));
@@ -228,7 +237,7 @@ public final class PendingProduce {
             }
         }
 
-        /** The request completed with its last outcome. */
+        /** Does nothing, because the last result completes the request. */
         @Override
         public void onTurnEnd() {}
     }

@@ -8,11 +8,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to a {@link ProducePipeline}.
+ * A produce request, as submitted to a {@link ProducePipeline}.
  *
  * @param timeout how long an acknowledgement may take
- * @param sizeBytes what the request is charged to the caller's quota
- * @param transaction null: the request has no transactional id
+ * @param sizeBytes the bytes to charge to the client's quota
+ * @param transaction null if the request has no transactional id
  */
 public record ProduceCommand(
         List<Batch> batches,

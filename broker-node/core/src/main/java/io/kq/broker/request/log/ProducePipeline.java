@@ -21,72 +21,83 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends the requests of one connection in arrival order, by {@link ProduceRules#KAFKA} and with
- * every record validated. For that connection's event loop.
+ * Appends the produce requests of one Kafka connection in arrival order. It applies {@link
+ * ProduceRules#KAFKA} and validates every record. The pipeline is confined to the connection's
+ * event loop.
  *
- * <p>The requests of one socket read are appended in one turn on the event loop. Only a batch that
- * takes long to validate goes to a worker thread, and the batches behind it wait (ADR 61).
+ * <p>All requests from one socket read are appended in one iteration of that loop. Only a batch
+ * that is expensive to validate goes to a worker thread, and the batches behind it wait (ADR 61).
+ * The loop and the worker therefore never use the appender at the same time.
  */
 public final class ProducePipeline {
 
-    /** After so long the event loop serves its other connections, however small the batches are. */
-    private static final long TURN_NANOS_MAX = Duration.ofMillis(5).toNanos();
+    /**
+     * After this time the next batch goes to a worker, however small it is, so that the event loop
+     * can serve its other connections.
+     */
+    private static final long ITERATION_NANOS_MAX = Duration.ofMillis(5).toNanos();
 
-    /** Below the request timeout of clients, and short, since the request's memory stays taken. */
+    /**
+     * Limits the throttling of a connection's first request. It is below the request timeout of
+     * clients, and short because the request holds its memory meanwhile.
+     */
     private static final Duration FIRST_DELAY_MAX = Duration.ofSeconds(10);
 
     private final LogResources resources;
-    private final RejectedSequences rejected;
+    private final RejectedSequences rejectedSequences;
     private final ScheduledExecutorService loop;
     private final Executor workers;
 
-    /** Used by the event loop, or by the worker that it waits for. */
+    /** Used by the event loop, or by a worker while the pipeline waits for it. */
     private final BatchAppender appender;
 
     /** Requests whose bytes are in use, oldest first. */
     private final Deque<PendingProduce> queue = new ArrayDeque<>();
 
-    /** Whether a turn is scheduled or running, or a worker has a batch. */
+    /** Whether {@link #processQueue} is scheduled or running, or a worker has a batch. */
     private boolean busy;
 
-    private boolean first = true;
+    private boolean firstRequest = true;
 
-    /** A routed batch that is left to a worker. */
+    /** A routed batch that a worker must validate and append. */
     private record Deferred(PendingProduce request, PartitionLeader leader, Append append) {}
 
     ProducePipeline(
             LogResources resources,
-            RejectedSequences rejected,
+            RejectedSequences rejectedSequences,
             BatchAppender appender,
             ScheduledExecutorService loop,
             Executor workers) {
         this.resources = resources;
-        this.rejected = rejected;
+        this.rejectedSequences = rejectedSequences;
         this.loop = loop;
         this.workers = workers;
         this.appender = appender;
     }
 
     /**
-     * Charges the request to the caller's quota, and queues its batches. The first request waits
-     * for what the caller already owes, so that reconnecting does not end a throttle.
+     * Charges the request to the client's quota, and queues its batches. A connection's first
+     * request waits out the client's current throttle time, so that reconnecting does not evade it.
      */
     public PendingProduce submit(RequestContext context, ProduceCommand command) {
-        Duration owed = first ? context.charge(Operation.PRODUCE, 0) : Duration.ZERO;
-        Duration delay = owed.compareTo(FIRST_DELAY_MAX) < 0 ? owed : FIRST_DELAY_MAX;
-        first = false;
-        PendingProduce request = new PendingProduce(resources, rejected, context, command, delay);
+        Duration throttleTime = firstRequest ? context.charge(Operation.PRODUCE, 0) : Duration.ZERO;
+        Duration delay =
+                throttleTime.compareTo(FIRST_DELAY_MAX) < 0 ? throttleTime : FIRST_DELAY_MAX;
+        firstRequest = false;
+        PendingProduce request =
+                new PendingProduce(resources, rejectedSequences, context, command, delay);
         queue.add(request);
         if (!delay.isZero()) {
-            Future<?> unused = loop.schedule(this::turn, delay.toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> unused =
+                    loop.schedule(this::processQueue, delay.toNanos(), TimeUnit.NANOSECONDS);
         } else if (!busy) {
-            loop.execute(this::turn);
+            loop.execute(this::processQueue);
         }
         busy = true;
         return request;
     }
 
-    private void turn() {
+    private void processQueue() {
         // Completing a request can submit another one, so the queue itself is not iterated.
         List<PendingProduce> requests = List.copyOf(queue);
         Deferred deferred = null;
@@ -106,7 +117,7 @@ public final class ProducePipeline {
         } else if (queue.isEmpty()) {
             busy = false;
         } else {
-            loop.execute(this::turn);
+            loop.execute(this::processQueue);
         }
     }
 
@@ -134,7 +145,7 @@ public final class ProducePipeline {
             PartitionLeader leader = batch.leader();
             Append append = batch.toAppend();
             Optional<BatchBytes> stored =
-                    resources.clock().nanoTime() - appender.nowNanos() > TURN_NANOS_MAX
+                    resources.clock().nanoTime() - appender.nowNanos() > ITERATION_NANOS_MAX
                             ? Optional.empty()
                             : leader.validator()
                                     .validateIfSmall(append.batch(), appender.nowMillis());
@@ -160,7 +171,7 @@ public final class ProducePipeline {
                             new RejectedException(
                                     ErrorCode.OVERLOADED,
                                     "too many batches are waiting to be validated"));
-            loop.execute(this::turn);
+            loop.execute(this::processQueue);
         }
     }
 
@@ -196,7 +207,7 @@ public final class ProducePipeline {
                             () -> deferred.request().results().completeExceptionally(failure));
         }
         try {
-            loop.execute(this::turn);
+            loop.execute(this::processQueue);
         } catch (RejectedExecutionException stopped) {
             // The node is stopping, and the connection has ended with its event loop.
         }

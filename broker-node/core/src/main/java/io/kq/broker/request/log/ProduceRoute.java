@@ -17,8 +17,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way from one produce stream to one partition. It caches the permission and the leader, so
- * that most batches cost two comparisons. For the stream's event loop.
+ * Routes the batches of one gRPC produce stream to one partition. It caches the authorization and
+ * the local leader, so that most batches cost only two comparisons. It is confined to the stream's
+ * event loop.
  */
 public final class ProduceRoute {
 
@@ -32,7 +33,7 @@ public final class ProduceRoute {
     /** Null until a batch has had to wait for a worker. */
     private @Nullable HeldBatches held;
 
-    /** Of the last transactional batch. */
+    /** The transactional id of the last transactional batch, with its cached authorization. */
     private @Nullable Authorized transaction;
 
     private record Authorized(TransactionClaim claim, Permit permit) {}
@@ -47,8 +48,9 @@ public final class ProduceRoute {
     /**
      * Authorizes and routes the next batch.
      *
-     * @param topicId null: any
-     * @return the leader if it is another node; empty: pass this route to {@link BatchAppender#add}
+     * @param topicId the id that the topic must have; null accepts any
+     * @return the leader if it is another node. If empty, pass this route to {@link
+     *     BatchAppender#add}.
      * @throws RejectedException the caller is denied, or there is no such partition or leader
      */
     public Optional<RemoteLeader> resolve(@Nullable UUID topicId) {
@@ -99,7 +101,7 @@ public final class ProduceRoute {
         return known.claim();
     }
 
-    /** Whether a new batch must queue behind held ones. */
+    /** Whether earlier batches wait for a worker, so that a new batch must queue behind them. */
     boolean isHolding() {
         return held != null && !held.isEmpty();
     }

@@ -5,10 +5,13 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.RecordBatchHeader;
 
-/** What a producer may ask for. The protocols differ mainly in how they treat acks 0 and 1. */
+/** The checks on a produced batch that depend on the protocol, mainly for acks=0 and acks=1. */
 public enum ProduceRules {
 
-    /** Nothing is acknowledged that consumers cannot see, or that a retry could duplicate. */
+    /**
+     * Never acknowledges a batch that consumers cannot see, or that a retry could duplicate: min
+     * ISR applies to every acks value, and an idempotent producer needs acks=all.
+     */
     GRPC,
 
     /** As in Kafka, acks 0 and 1 are accepted below min ISR, and from idempotent producers. */

@@ -3,15 +3,15 @@ package io.kq.broker.request.log;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Producer ids that no other producer of the cluster has or will ever get. Taken from the active
- * controller in blocks, through whichever node that is. Any thread; never blocks.
+ * Allocates producer ids that are unique in the cluster and never reused. The node gets them in
+ * blocks from the active controller. Any thread may call it, and it never blocks.
  */
 public interface ProducerIds {
 
     /**
-     * The next id; completes at once while the block lasts. Fails with {@link
-     * io.kq.protocol.RejectedException}: NOT_CONTROLLER, UNREACHABLE or NOT_READY while there is no
-     * active controller in reach, OVERLOADED when too many ask meanwhile.
+     * Returns the next id, immediately unless the current block is exhausted. Fails with a {@link
+     * io.kq.protocol.RejectedException}: NOT_CONTROLLER, UNREACHABLE or NOT_READY while no active
+     * controller is reachable, and OVERLOADED if too many requests are waiting for a block.
      */
     CompletableFuture<Long> next();
 }

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Idempotent producers: their ids, and what partitions know of them. Any thread; never blocks. */
+/**
+ * Allocates the ids of idempotent producers, and describes the producer state of this node's
+ * partitions. Any thread may call it. Only {@link #openTransactions} blocks.
+ */
 public final class Producers {
 
     private final LogResources resources;
@@ -41,7 +44,8 @@ public final class Producers {
     }
 
     /**
-     * The producers of this node's replicas, by producer id, in the order of the partitions.
+     * Describes the active producers of this node's replicas, on a lookup thread. The result keeps
+     * the order of {@code partitions}, and each list is sorted by producer id.
      *
      * @throws RejectedException INVALID_ARGUMENT: too many partitions; OVERLOADED
      */
@@ -93,7 +97,8 @@ public final class Producers {
     }
 
     private static void addOpen(PartitionLog log, List<OpenTransaction> open) {
-        // States first: if a transaction ends in between, they are too old to abort the next one.
+        // Read the states first. If a transaction ends between the two reads, their epochs are then
+        // too old to abort the producer's next transaction.
         Map<Long, ProducerState> states = log.producers();
         log.transactions()
                 .openTransactions()

@@ -15,7 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Moves the log start offsets of partitions. Any thread; never blocks. */
+/**
+ * Serves DeleteRecords, which advances the log start offsets of partitions. Any thread may call it,
+ * and it never blocks.
+ */
 public final class RecordDeletions {
 
     /**
@@ -73,7 +76,10 @@ public final class RecordDeletions {
         }
     }
 
-    /** A listener that forwards audits the call itself, since only it learns those outcomes. */
+    /**
+     * Audits the local results. A listener that forwards deletions audits the call itself, because
+     * only it sees their results.
+     */
     private static void audit(
             RequestContext context, List<Deletion> deletions, List<Routed<Long>> results) {
         List<Resource> topics =

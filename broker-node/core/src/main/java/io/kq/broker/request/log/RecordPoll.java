@@ -18,12 +18,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The local part of a unary fetch that copies records to the heap. Add its partitions on one
- * thread, then start it.
+ * The local partitions of a unary gRPC fetch, a long poll that copies records to the heap. Add the
+ * partitions on one thread, then call {@link #start}.
  */
 public final class RecordPoll {
 
-    /** A caller that waits for no new records still expects those that exist. */
+    /**
+     * The minimum wait of a fetch from remote storage. A client that does not wait for new records
+     * still expects the existing ones.
+     */
     private static final Duration DOWNLOAD_WAIT = Duration.ofSeconds(2);
 
     private final LogResources resources;

@@ -12,8 +12,10 @@ public interface RecordSchemas {
      * a part of the rules {@linkplain SchemaRules.Part#needsSchema needs} them.
      *
      * @param refreshed whether a {@link #refresh} has completed since the batch arrived
-     * @param brief whether to give up early, with MESSAGE_TOO_LARGE, on a costly batch
-     * @return false if only a refresh can decide; never if {@code refreshed}
+     * @param brief whether to stop early, with MESSAGE_TOO_LARGE, if the batch is expensive to
+     *     check
+     * @return true if the records are valid; false if they must be checked again after a refresh,
+     *     which never happens if {@code refreshed} is set
      * @throws RejectedException INVALID_RECORD, CORRUPT_BATCH, MESSAGE_TOO_LARGE
      */
     boolean check(SchemaRules rules, RecordFields records, boolean refreshed, boolean brief);

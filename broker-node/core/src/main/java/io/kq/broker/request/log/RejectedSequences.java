@@ -5,13 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The last sequence that recent Kafka producers were told to retry, in each partition. Any thread.
+ * Remembers the sequence of the last rejected batch of each recent Kafka producer and partition.
+ * Thread-safe.
  *
- * <p>Why remember it? Kafka accepts any first sequence from a producer, and clients rely on that
- * when a topic is recreated. But if an earlier batch is still to be retried, accepting a later one
- * reorders records, and the earlier one is then rejected for good (KAFKA-14359). Clients retry only
- * when all their earlier batches have an outcome, and start with the oldest. So a sequence that is
- * not above the last rejected one has no batch before it.
+ * <p>Kafka accepts any first sequence from a producer, and clients rely on that when a topic is
+ * recreated. But if an earlier batch still awaits its retry, accepting a later one reorders
+ * records, and the earlier one is then rejected permanently (KAFKA-14359). Clients retry only when
+ * all their earlier batches have an outcome, and start with the oldest. So no batch precedes one
+ * whose sequence is at most the last rejected one.
  */
 final class RejectedSequences {
     private static final int ENTRIES_MAX = 8192;
@@ -19,7 +20,7 @@ final class RejectedSequences {
     /** The least recently used comes first. Guarded by this. */
     private final Map<Key, Integer> last = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** Has a hash of the topic, which may not exist yet, and whose name may have any length. */
+    /** Holds only a hash of the topic, because it may not exist yet and its name may be long. */
     private record Key(int topicHash, int partition, long producerId, short producerEpoch) {
         static Key of(PartitionRef partition, RecordBatchHeader header) {
             return new Key(
@@ -38,7 +39,10 @@ final class RejectedSequences {
         }
     }
 
-    /** Whether the producer may still have to retry an earlier batch, here or at an old leader. */
+    /**
+     * Whether this batch may be ahead of one that the producer still has to retry, after a
+     * rejection by this node or by a previous leader. Removes the producer's entry.
+     */
     synchronized boolean mayOvertake(
             PartitionRef partition, RecordBatchHeader header, int leaderEpoch) {
         Integer rejected = last.remove(Key.of(partition, header));

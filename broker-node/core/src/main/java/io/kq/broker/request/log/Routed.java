@@ -6,7 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** An operation on one partition: running on this node, or up to the node that leads it. */
+/**
+ * The result of routing an operation on one partition: either the future of its local execution, or
+ * the remote leader to which the listener may forward it.
+ */
 public final class Routed<T> {
 
     private final CompletableFuture<T> result;
@@ -31,7 +34,7 @@ public final class Routed<T> {
     }
 
     /**
-     * The local result in the listener's form, or else the result of {@code forward}.
+     * Converts the local result with {@code local}, or calls {@code forward} if another node leads.
      *
      * @param forward a rejection that it throws fails the returned future
      */

@@ -20,10 +20,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
- * Applies a topic's schema rules to a producer's batch, for both protocols. Known ids are checked
- * on the event loop. Payloads, large compressed batches and unknown ids go to a worker. A batch
- * that proves costly there starts again on separate workers, so that it delays only other costly
- * batches. Any thread.
+ * Validates a produced batch against its topic's schema rules, for both protocols, and rejects
+ * writes to internal topics. Any thread may call it.
+ *
+ * <p>Known schema ids are checked on the event loop. Payloads, large compressed batches and unknown
+ * ids are checked on a worker thread. A check that turns out to be expensive restarts in a separate
+ * pool, so that it delays only other expensive batches.
  */
 final class SchemaGate {
 
@@ -51,9 +53,9 @@ final class SchemaGate {
     }
 
     /**
-     * Checks the batch if that is quick. Never blocks.
+     * Checks the batch if that is cheap. Never blocks.
      *
-     * @return false: it needs {@link #admit}
+     * @return true if the batch is accepted; false if it must be passed to {@link #admit}
      * @throws RejectedException INVALID_RECORD; INVALID_TOPIC_NAME for an internal topic
      */
     boolean passes(PartitionLeader leader, BatchBytes batch) {
@@ -87,8 +89,9 @@ final class SchemaGate {
     }
 
     /**
-     * Checks the batch whatever it takes. Call it on a worker; it completes on one, unless the
-     * registry is unavailable. The batch must stay valid until then.
+     * Checks the batch in full, and refreshes the registry if necessary. Call it on a worker. The
+     * result also completes on a worker, unless the registry is unavailable. The batch must stay
+     * valid until then.
      */
     CompletableFuture<?> admit(PartitionLeader leader, BatchBytes batch) {
         Optional<SchemaRules> rules = rules(leader);
@@ -131,7 +134,7 @@ final class SchemaGate {
         execute(workers, task);
     }
 
-    /** The same on a worker for costly batches. */
+    /** Like {@link #execute(Runnable)}, in the pool for expensive batches. */
     void executeCostly(Runnable task) {
         execute(costlyWorkers, task);
     }
@@ -181,7 +184,10 @@ final class SchemaGate {
         return SchemaRules.of(topic.name(), topic.configs());
     }
 
-    /** Only the registry writes to its topic. Kafka rejects writes to its own with this code. */
+    /**
+     * Rejects changes to an internal topic, such as the registry's, with the error that Kafka uses
+     * for its own internal topics.
+     */
     static void protect(TopicImage topic) {
         if (topic.internal()) {
             throw new RejectedException(

@@ -22,8 +22,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long poll that returns slices of the logs that this node serves, and never forwards. It belongs
- * to the event loop that it was started on, and completes there.
+ * Serves one Kafka Fetch request: a long poll that returns slices of this node's logs. It
+ * authorizes and routes each partition, applies the fetch quota, and never forwards.
+ *
+ * <p>It is confined to the connection's event loop, where its result also completes.
  */
 public final class SliceFetch {
 
@@ -39,8 +41,11 @@ public final class SliceFetch {
     private final RequestContext context;
     private final Object aclVersion;
 
-    /** For each partition, its error or redirection; null: it is the next of {@link #routed}. */
-    private final List<@Nullable SliceRead> settled = new ArrayList<>();
+    /**
+     * For each requested partition, its error or its redirect to a follower. A null element stands
+     * for the next element of {@link #routed}.
+     */
+    private final List<@Nullable SliceRead> earlyResults = new ArrayList<>();
 
     private final List<SliceRequest> routed = new ArrayList<>();
     private final PartitionPoll<List<SliceRead>> poll;
@@ -60,15 +65,16 @@ public final class SliceFetch {
         ReadOptions options = new ReadOptions(consumer.rack(), true, false);
         for (FetchPartition wanted : partitions) {
             try {
-                settled.add(add(router.routeRead(wanted.partition(), options), wanted, consumer));
+                earlyResults.add(
+                        add(router.routeRead(wanted.partition(), options), wanted, consumer));
             } catch (RejectedException rejection) {
-                settled.add(SliceRead.failed(rejection));
+                earlyResults.add(SliceRead.failed(rejection));
             }
         }
-        this.poll = resources.reads().pollSlices(routed, effective(limits), loop, ahead);
+        this.poll = resources.reads().pollSlices(routed, effectiveLimits(limits), loop, ahead);
     }
 
-    /** Adds a partition to the poll, or else returns its redirection to a follower. */
+    /** Adds a partition to the poll and returns null, or returns its redirect to a follower. */
     private @Nullable SliceRead add(
             ReadRoute route, FetchPartition wanted, SliceConsumer consumer) {
         if (!(route instanceof ReadReplica replica)) {
@@ -96,13 +102,15 @@ public final class SliceFetch {
         return null;
     }
 
-    private PollLimits effective(PollLimits asked) {
-        // Otherwise a consumer could escape its throttle by reconnecting.
+    private PollLimits effectiveLimits(PollLimits requested) {
+        // A throttled client gets no records, or it could evade its quota by reconnecting.
         if (!context.charge(Operation.FETCH, 0).isZero()) {
             return PollLimits.NO_RECORDS;
         }
-        PollLimits limits = asked.atMost(context.fetchBytesMax());
-        return routed.isEmpty() || routed.size() < settled.size() ? limits.withoutWait() : limits;
+        PollLimits limits = requested.atMost(context.fetchBytesMax());
+        return routed.isEmpty() || routed.size() < earlyResults.size()
+                ? limits.withoutWait()
+                : limits;
     }
 
     /** Starts to read and to wait. Call it once. */
@@ -116,15 +124,15 @@ public final class SliceFetch {
     }
 
     private Result finish(List<SliceRead> polled) {
-        // The poll may have waited for minutes, and a permission may be gone.
+        // The poll may have waited for minutes, during which a permission may have been revoked.
         PartitionRouter recheck =
                 context.aclVersion() == aclVersion
                         ? null
                         : new PartitionRouter(resources, context, Operation.FETCH);
-        List<SliceRead> reads = new ArrayList<>(settled.size());
+        List<SliceRead> reads = new ArrayList<>(earlyResults.size());
         long bytes = 0;
         int next = 0;
-        for (SliceRead known : settled) {
+        for (SliceRead known : earlyResults) {
             if (known != null) {
                 reads.add(known);
                 continue;
@@ -132,7 +140,7 @@ public final class SliceFetch {
             String topic = routed.get(next).replica().partition().topic();
             SliceRead read = polled.get(next++);
             read = recheck == null ? read : reauthorized(recheck, topic, read);
-            bytes += count(topic, read.slice());
+            bytes += recordTraffic(topic, read.slice());
             reads.add(read);
         }
         return new Result(reads, context.charge(Operation.FETCH, bytes));
@@ -148,7 +156,7 @@ public final class SliceFetch {
         }
     }
 
-    private int count(String topic, LogSlice slice) {
+    private int recordTraffic(String topic, LogSlice slice) {
         int bytes = slice.sizeBytes();
         if (bytes > 0) {
             long records = slice.nextOffset() - slice.baseOffset();

@@ -5,7 +5,10 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import java.util.concurrent.CompletableFuture;
 
-/** The transaction coordinator, as a partition leader sees it. Any thread; never blocks. */
+/**
+ * The calls of a partition leader to the transaction coordinator, like Kafka's AddPartitionsToTxn
+ * between brokers. Any thread may call it, and it never blocks.
+ */
 @FunctionalInterface
 public interface TransactionEnlister {
     /** For a node without a coordinator. */
@@ -17,13 +20,16 @@ public interface TransactionEnlister {
                                     "this node has no transaction coordinator"));
 
     /**
-     * Makes sure that the partition is in the producer's open transaction. Always completes, and
-     * fails with a {@link RejectedException}. The batches are appended on the completing thread.
+     * Ensures that the partition is part of the producer's open transaction. The future always
+     * completes, and fails with a {@link RejectedException}. The waiting batches are appended on
+     * the thread that completes it.
      *
-     * @param verifyOnly the client adds partitions itself; false: add it if needed (KIP-890)
-     * @param acceptsStale a deposed coordinator may confirm, which saves a log entry. Otherwise the
-     *     transaction was open at some time during the call.
-     * @return the number of the transaction, which its marker will have as coordinator epoch
+     * @param verifyOnly true if the client adds partitions itself; false to add the partition if
+     *     necessary (KIP-890)
+     * @param acceptsStale whether a deposed coordinator may confirm, which saves a log entry.
+     *     Otherwise a confirmation proves that the transaction was open at some time during the
+     *     call.
+     * @return the transaction's number, which its marker will carry as the coordinator epoch
      */
     CompletableFuture<Integer> enlist(
             String transactionalId,

@@ -27,15 +27,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the batch that would open a transaction in a partition until the coordinator has confirmed
- * it (KIP-890). Later batches of that producer for that partition wait behind it, on any
- * connection; nothing else does. Any thread; never blocks.
+ * that the partition is part of it (KIP-890).
+ *
+ * <p>Held batches wait in a lane, a queue for one producer and partition leader. That producer's
+ * later batches for the partition join the lane from any connection, which preserves their order.
+ * No other batch waits. Any thread may call the gate, and it never blocks.
  */
 final class TransactionGate {
 
-    /** A producer has five batches in flight, and may repeat them on new connections. */
+    /** A producer has up to five batches in flight, and may resend them on new connections. */
     static final int LANE_BATCHES_MAX = 64;
 
-    /** What a held batch costs beside its bytes, about. */
+    /** The estimated memory of a held batch, in addition to its bytes. */
     private static final int BATCH_OVERHEAD_BYTES = 512;
 
     private final TransactionEnlister enlister;
@@ -44,7 +47,7 @@ final class TransactionGate {
     private final HeapBudget budget = HeapBudget.within(RequestHeap.PROCESS);
     private final FirstSequences firstSequences = new FirstSequences();
 
-    /** A lane exists until all its batches are in the log or rejected. Changed under this. */
+    /** A lane exists until all its batches are appended or rejected. Modified under this lock. */
     private final Map<Lane, Deque<Held>> lanes = new ConcurrentHashMap<>();
 
     private record Lane(PartitionLeader leader, long producerId) {}
@@ -76,7 +79,7 @@ final class TransactionGate {
     }
 
     /**
-     * Takes a batch, whose listener then gets its outcome.
+     * Queues a copy of the batch. Its listener receives the outcome.
      *
      * @throws RejectedException OVERLOADED; the listener is not called
      */
@@ -120,28 +123,36 @@ final class TransactionGate {
                 + 2L * batch.claim().transactionalId().length();
     }
 
-    /** The first batches that one confirmation covers. If there are none, the lane ends. */
-    private synchronized List<Held> takeRun(Lane lane) {
+    /**
+     * Takes the leading batches of the same transaction, which one confirmation covers. Removes the
+     * lane if it is empty.
+     */
+    private synchronized List<Held> takeSameTransaction(Lane lane) {
         Deque<Held> waiting = lanes.getOrDefault(lane, new ArrayDeque<>());
-        List<Held> run = new ArrayList<>();
+        List<Held> batches = new ArrayList<>();
         while (!waiting.isEmpty()
-                && (run.isEmpty() || waiting.getFirst().isOfSameTransaction(run.get(0)))) {
-            run.add(waiting.removeFirst());
+                && (batches.isEmpty() || waiting.getFirst().isOfSameTransaction(batches.get(0)))) {
+            batches.add(waiting.removeFirst());
         }
-        if (run.isEmpty()) {
+        if (batches.isEmpty()) {
             lanes.remove(lane);
         }
-        return run;
+        return batches;
     }
 
-    /** Works through a lane until it is empty or waits. One thread at a time does so. */
+    /**
+     * Processes a lane until it is empty or waits for the coordinator. Only one thread does so at a
+     * time.
+     */
     private void advance(Lane lane) {
-        for (List<Held> next = takeRun(lane); !next.isEmpty(); next = takeRun(lane)) {
-            List<Held> run = next;
+        for (List<Held> next = takeSameTransaction(lane);
+                !next.isEmpty();
+                next = takeSameTransaction(lane)) {
+            List<Held> batches = next;
             CompletableFuture<?> done =
-                    CompletableFuture.completedFuture(run.get(0))
-                            .thenCompose(first -> authority(lane, first))
-                            .handle((origin, failure) -> finish(lane, run, origin, failure));
+                    CompletableFuture.completedFuture(batches.get(0))
+                            .thenCompose(first -> confirmWithCoordinator(lane, first))
+                            .handle((origin, failure) -> finish(lane, batches, origin, failure));
             if (!done.isDone()) {
                 CompletableFuture<?> unused = done.whenComplete((result, bug) -> advance(lane));
                 return;
@@ -149,7 +160,7 @@ final class TransactionGate {
         }
     }
 
-    private CompletableFuture<AppendOrigin> authority(Lane lane, Held first) {
+    private CompletableFuture<AppendOrigin> confirmWithCoordinator(Lane lane, Held first) {
         PartitionLeader leader = lane.leader();
         RecordBatchHeader header = first.header();
         if (!leader.isLeading() || !leader.reads().needsEnlisting(header)) {
@@ -158,7 +169,8 @@ final class TransactionGate {
         TransactionClaim claim = first.claim();
         TopicIdPartition partition =
                 new TopicIdPartition(leader.topicId(), leader.partition().partition());
-        // With an epoch for each transaction, each transaction's sequences start at 0.
+        // Unless verifyOnly is set, each transaction has its own producer epoch, so its sequences
+        // start at 0.
         int sequenceMax =
                 claim.verifyOnly()
                         ? firstSequences.offer(partition, leader.leaderEpoch(), header)
@@ -179,32 +191,35 @@ final class TransactionGate {
     }
 
     private boolean finish(
-            Lane lane, List<Held> run, @Nullable AppendOrigin origin, @Nullable Throwable failure) {
+            Lane lane,
+            List<Held> batches,
+            @Nullable AppendOrigin origin,
+            @Nullable Throwable failure) {
         try {
             if (origin == null) {
-                RejectedException rejection = unconfirmed(failure);
-                run.forEach(batch -> batch.listener().onRejected(rejection));
+                RejectedException rejection = toProduceError(failure);
+                batches.forEach(batch -> batch.listener().onRejected(rejection));
             } else {
-                append(lane.leader(), run, origin);
+                append(lane.leader(), batches, origin);
             }
-            run.forEach(batch -> batch.listener().onTurnEnd());
+            batches.forEach(batch -> batch.listener().onTurnEnd());
         } catch (RuntimeException bug) {
             Bugs.report(
                     "Failed to append transactional batches partition=" + lane.leader().partition(),
                     bug);
-            run.forEach(batch -> batch.listener().onRejected(internalError().indefinite()));
-            run.forEach(batch -> batch.listener().onTurnEnd());
+            batches.forEach(batch -> batch.listener().onRejected(internalError().indefinite()));
+            batches.forEach(batch -> batch.listener().onTurnEnd());
         } finally {
-            run.forEach(batch -> batch.memory().close());
+            batches.forEach(batch -> batch.memory().close());
         }
         return true;
     }
 
-    private void append(PartitionLeader leader, List<Held> run, AppendOrigin origin) {
+    private void append(PartitionLeader leader, List<Held> batches, AppendOrigin origin) {
         BatchAppender appender = appenders.get();
         appender.begin();
         try {
-            for (Held batch : run) {
+            for (Held batch : batches) {
                 appender.add(
                         leader,
                         batch.offer().with(batch.offer().batch(), origin),
@@ -215,8 +230,12 @@ final class TransactionGate {
         }
     }
 
-    /** Nothing was appended. Producers do not retry a coordinator's errors from a leader. */
-    private static RejectedException unconfirmed(@Nullable Throwable failure) {
+    /**
+     * Converts a failed confirmation into a definite rejection, since nothing was appended.
+     * Transient errors become NOT_ENOUGH_REPLICAS, because producers do not retry a coordinator
+     * error from a partition leader.
+     */
+    private static RejectedException toProduceError(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         if (!(cause instanceof RejectedException rejection)) {
             Bugs.report("Failed to ask the transaction coordinator", cause);

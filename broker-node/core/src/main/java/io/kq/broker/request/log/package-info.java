@@ -1,11 +1,12 @@
 /**
  * The operations on partitions, for every protocol: produce, fetch, offset lookups, record deletion
  * and producer ids. Each authorizes the request, routes it to the partition's leader and counts its
- * traffic. Entry type: {@link io.kq.broker.request.log.LogOperations}. A listener decides what to
- * do with a partition that another node leads: gRPC forwards the request, Kafka names the leader.
+ * traffic. The entry point is {@link io.kq.broker.request.log.LogOperations}. The listener decides
+ * what to do if another node leads a partition: gRPC forwards the request, and the Kafka listener
+ * tells the client the leader.
  *
- * <p>Threads: appends and hot reads run on the caller's event loop, and anything that may block on
- * background threads. May call {@code broker.request}, {@code broker.partition}, {@code
+ * <p>Appends and reads from the page cache run on the caller's event loop. Anything that may block
+ * runs on background threads. May call {@code broker.request}, {@code broker.partition}, {@code
  * broker.fetch}, {@code broker.stream}, {@code log}, {@code metadata}, {@code protocol} and {@code
  * runtime}.
  */

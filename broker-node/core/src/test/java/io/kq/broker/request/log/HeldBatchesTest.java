@@ -60,7 +60,7 @@ class HeldBatchesTest implements Append.Listener {
     }
 
     @Test
-    void aBatchWithAnOutcomeGivesItsHeapBack() {
+    void rejectedBatchReleasesItsHeap() {
         hold(
                 task -> {
                     throw new RejectedExecutionException();
