@@ -15,17 +15,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One read of one partition with the header of each batch, for a reader that sends only some of the
- * batches. Aborted batches appear as placeholders. One thread at a time.
+ * One read of one partition together with the header of each batch, for a caller that sends only
+ * some of the batches. Aborted batches appear as placeholders. Only one thread may use a scan at a
+ * time.
  */
 public final class BatchScan implements AutoCloseable {
 
-    /** After a batch that is smaller than an eighth of this, several headers are read at once. */
+    /**
+     * The read size for headers after a small batch, of less than an eighth of this. One read then
+     * covers several headers.
+     */
     private static final int WINDOW_BYTES = 8 << 10;
 
     private final LogSlice slice;
     private final List<RecordBatchHeader> headers = new ArrayList<>();
-    private boolean handedOver;
+    private boolean ownershipTransferred;
 
     private BatchScan(LogSlice slice) {
         this.slice = slice;
@@ -36,7 +40,7 @@ public final class BatchScan implements AutoCloseable {
         return step(replica, offset, isolation).isInMemory();
     }
 
-    /** The size of a {@link #read}, without reading it. */
+    /** The size that {@link #read} would have, without reading the batches. */
     public static int sizeBytes(
             ReadReplica replica, long offset, Isolation isolation, int bytesMax) {
         Watermarks marks = replica.reads().committedWatermarks();
@@ -46,8 +50,8 @@ public final class BatchScan implements AutoCloseable {
     }
 
     /**
-     * Whole committed batches from the one that contains {@code offset}, at least one if there is
-     * one. Blocks unless it {@link #isInMemory}.
+     * Reads whole committed batches, starting with the one that contains {@code offset}, and at
+     * least one if any exists. May block unless {@link #isInMemory} is true.
      *
      * @throws RejectedException NOT_LEADER, OFFSET_OUT_OF_RANGE, STORAGE_FAULT
      */
@@ -101,7 +105,10 @@ public final class BatchScan implements AutoCloseable {
         return headers;
     }
 
-    /** Whether it is empty because of a download, which will wake the replica's watchers. */
+    /**
+     * Whether the scan is empty because its records are being downloaded from remote storage. The
+     * download wakes the replica's watchers when it ends.
+     */
     public boolean isPending() {
         return slice instanceof PendingSlice;
     }
@@ -110,12 +117,15 @@ public final class BatchScan implements AutoCloseable {
         return slice.sizeBytes();
     }
 
-    /** Fills {@code target} from a position in its batches, which it keeps. */
+    /** Copies bytes from {@code position} in the batches until {@code target} is full. */
     public void copyTo(int position, ByteBuffer target) throws IOException {
         slice.read(position, target);
     }
 
-    /** Hands over the batches that contain these offsets, inclusive. The receiver closes them. */
+    /**
+     * Returns the batches that contain the offsets in this inclusive range. The caller must close
+     * the result, and closing the scan then has no effect.
+     */
     public LogSlice take(long firstOffset, long lastOffset) {
         int start = 0;
         int size = 0;
@@ -130,20 +140,21 @@ public final class BatchScan implements AutoCloseable {
                 size += header.sizeBytes();
             }
         }
-        handedOver = true;
+        ownershipTransferred = true;
         return size == slice.sizeBytes()
                 ? slice
-                : new Part(slice, start, size, baseOffset, nextOffset);
+                : new SubSlice(slice, start, size, baseOffset, nextOffset);
     }
 
     @Override
     public void close() {
-        if (!handedOver) {
+        if (!ownershipTransferred) {
             slice.close();
         }
     }
 
-    private record Part(LogSlice slice, int start, int sizeBytes, long baseOffset, long nextOffset)
+    private record SubSlice(
+            LogSlice slice, int start, int sizeBytes, long baseOffset, long nextOffset)
             implements ForwardingSlice {
 
         @Override

@@ -8,13 +8,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source that is opened once something is known that takes its time to find out. The check is run
- * on a background thread, all else by the session's drain.
+ * A subscription's source that is opened only after a blocking check has passed, such as the check
+ * for log divergence. The check runs on a background thread, in {@link #run}. The thread that
+ * drains the session calls all other methods.
  */
 final class CheckedSource implements CreditedSource, Runnable {
 
-    /** What became of the check. */
-    private record Outcome(@Nullable RejectedException refusal) {}
+    /** The result of the check. The rejection is null if it passed. */
+    private record Outcome(@Nullable RejectedException rejection) {}
 
     private final Runnable check;
     private final Supplier<CreditedSource> opener;
@@ -22,14 +23,14 @@ final class CheckedSource implements CreditedSource, Runnable {
     private volatile @Nullable Outcome outcome;
     private volatile boolean closed;
 
-    /** Of the drain. */
+    /** Null until it is opened. Confined to the thread that drains the session. */
     private @Nullable CreditedSource source;
 
     /**
-     * A source that gives nothing before it was {@link #run}.
+     * Creates a source that sends nothing until {@link #run} has completed the check.
      *
-     * @param check blocking; throws {@link RejectedException} why the subscription is to end
-     * @param wake run when it is done
+     * @param check may block; throws a {@link RejectedException} to end the subscription
+     * @param wake called when the check has completed
      */
     CheckedSource(Runnable check, Supplier<CreditedSource> opener, Runnable wake) {
         this.check = check;
@@ -52,14 +53,15 @@ final class CheckedSource implements CreditedSource, Runnable {
     }
 
     private void checkOnce() {
-        // Of a bug only this thread's handler hears: the reader asks again.
+        // If the check throws an unexpected exception, that goes to this thread's handler, and the
+        // consumer gets this retriable error.
         Outcome result =
                 new Outcome(new RejectedException(ErrorCode.NOT_READY, "the log was not read"));
         try {
             check.run();
             result = new Outcome(null);
-        } catch (RejectedException refusal) {
-            result = new Outcome(refusal);
+        } catch (RejectedException rejection) {
+            result = new Outcome(rejection);
         } catch (RemoteMissException miss) {
             result = null;
             throw miss;
@@ -83,8 +85,8 @@ final class CheckedSource implements CreditedSource, Runnable {
             if (known == null) {
                 return 0;
             }
-            if (known.refusal() != null) {
-                throw known.refusal();
+            if (known.rejection() != null) {
+                throw known.rejection();
             }
             source = opener.get();
         }

@@ -10,30 +10,33 @@ import io.kq.protocol.record.BatchRecord;
 import java.util.List;
 
 /**
- * Where a fetch session puts what it has: the protocol's edge. Called by the session's drain only,
- * one call at a time, on changing threads.
+ * The protocol layer's end of a fetch stream, which sends the session's records to the consumer.
+ * Only the thread that drains the session calls it. That thread changes, but calls never overlap.
  */
 public interface FetchSink extends CreditedSession.Sink<FetchTarget> {
 
-    /** The most bytes for the next piece. It follows the consumer's quota, so it can change. */
+    /** The size limit of the next send. It depends on the consumer's quota, so it can change. */
     int pieceBytesMax();
 
-    /** Sends whole batches. Takes the slice over and closes it exactly once, also on failure. */
+    /**
+     * Sends whole batches. Takes ownership of the slice and closes it exactly once, even on
+     * failure.
+     */
     void packed(FetchTarget target, LogSlice slice, Watermarks marks);
 
     /**
-     * Sends records.
+     * Sends individual records.
      *
-     * @param nextOffset where the reader goes on
+     * @param nextOffset the consumer's position after these records
      * @return the size of the data as sent
      */
     long plain(FetchTarget target, List<BatchRecord> records, long nextOffset, Watermarks marks);
 
     /**
-     * A source for a partition whose leader is another node.
+     * Opens a source that forwards the subscription to the partition's leader on another node.
      *
-     * @param wake to be run, on any thread, when there is something new
-     * @throws RejectedException NOT_LEADER if this reader is not to be served from there
+     * @param wake to be called, on any thread, when the source has something to send
+     * @throws RejectedException NOT_LEADER if this consumer's subscriptions are not forwarded
      */
     CreditedSource remote(FetchTarget target, RemoteLeader leader, Runnable wake);
 }

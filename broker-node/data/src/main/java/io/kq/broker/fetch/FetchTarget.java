@@ -6,14 +6,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reader asks for.
+ * The partition and position that a gRPC consumer fetches, in a subscription or a unary fetch.
  *
- * @param id the reader's own name for it
- * @param offset of the first record wanted
- * @param bytesMax largest data part of one answer; a single larger batch is sent whole
- * @param topicId null: any
- * @param leaderEpoch the newest that the reader knows of; a leader of an older one is not asked
- * @param lastEpoch of the record before {@code offset}, or a later one
+ * @param id chosen by the consumer to identify this target
+ * @param offset the first offset to return
+ * @param bytesMax the limit on the data in one response; a single larger batch is sent whole
+ * @param topicId the id that the topic must have; null accepts any
+ * @param leaderEpoch the latest leader epoch that the consumer knows. A leader with an older epoch
+ *     rejects the fetch.
+ * @param lastEpoch the leader epoch of the record before {@code offset}, or a later one. It is used
+ *     to detect log divergence.
  */
 public record FetchTarget(
         int id,
@@ -28,10 +30,10 @@ public record FetchTarget(
         Isolation isolation,
         ReadOptions options) {
 
-    /** Of a reader that knows of no leader epoch. */
+    /** The value of an epoch that the consumer does not know. */
     public static final int NO_EPOCH = -1;
 
-    /** The same with {@link #bytesMax} lowered to {@code limit}. */
+    /** Returns this target with {@link #bytesMax} capped at {@code limit}. */
     public FetchTarget atMost(int limit) {
         return new FetchTarget(
                 id,
@@ -47,9 +49,9 @@ public record FetchTarget(
                 options);
     }
 
-    /** How the records are handed out. */
+    /** The format in which the consumer receives records. */
     public enum Form {
-        /** One by one. */
+        /** Individual records, which the broker decompresses and decodes. */
         PLAIN,
         /** Whole batches as they are stored. */
         PACKED

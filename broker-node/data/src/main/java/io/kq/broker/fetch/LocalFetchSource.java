@@ -19,49 +19,61 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a partition from its replica on this node. What is hot is read by the drain; what may have
- * to come from the disk is first read, and its CRCs checked, on a background thread, and then is
- * hot.
+ * Serves one subscription of a fetch stream from a replica on this node.
+ *
+ * <p>The thread that drains the session reads and sends hot data, which is in the page cache. Cold
+ * data may have to come from the disk, so a background thread first loads it and checks its CRCs.
+ * For the plain format, a large batch is decompressed only on a thread that {@link UnpackTurn}
+ * provides.
+ *
+ * <p>Non-volatile state is confined to the draining thread. The watcher callbacks run on any
+ * thread, and only set a volatile field and wake the session.
  */
 final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
-    /** Who goes on reading from the disk gets so much at once: each read costs a hand-off. */
-    private static final int COLD_BYTES = 1 << 20;
+    /**
+     * The minimum size of a subscription's cold reads after the first. It is large because each
+     * read costs a hand-off between threads.
+     */
+    private static final int COLD_READ_BYTES = 1 << 20;
 
     private final ReadReplica replica;
     private final FetchTarget target;
-    private final ReadStep start;
+    private final ReadStep initialStep;
     private final FetchSink sink;
     private final Runnable wake;
     private final ReadThreads background;
     private final UnpackBudget budget;
     private final UnpackTurn turn;
 
-    // Of the drain.
+    // The non-volatile fields below are confined to the thread that drains the session.
     private long offset;
     private @Nullable PlainCursor cursor;
 
-    /** Of the budget, for the cursor's copy of its slice. */
+    /** The memory reserved for the cursor's copy of its slice. */
     private UnpackBudget.Copy reservedCopy = () -> {};
 
-    /** Starts with a large batch, and waits for the {@link #turn}. It holds no heap. */
+    /** A slice that starts with a large batch and waits for {@link #turn}. It holds no heap. */
     private @Nullable LogSlice deferred;
 
     private @Nullable ColdRead coldRead;
 
-    /** Read, checked, and not all sent. */
-    private @Nullable SlicePieces cold;
+    /** The rest of a cold read that was verified, but was too large to send at once. */
+    private @Nullable SlicePieces coldRemainder;
 
-    /** How much the next cold read is to bring; 0: as much as is sent at a time. */
-    private int coldBytes;
+    /**
+     * The minimum size of the next cold read. It is 0 for the first, which reads only what can be
+     * sent.
+     */
+    private int nextColdReadBytes;
 
-    /** There is a damaged batch ahead: those before it are sent one by one. */
-    private volatile boolean nearDamage;
+    /** Whether a corrupt batch lies ahead. Cold reads then return one batch at a time. */
+    private volatile boolean corruptionAhead;
 
-    /** The last read found its records still being downloaded, and nothing has happened since. */
+    /** Whether the last read found a download in progress, and no wake-up has come since. */
     private volatile boolean downloading;
 
-    private volatile @Nullable RejectedException resigned;
+    private volatile @Nullable RejectedException resignReason;
 
     private LocalFetchSource(
             ReadReplica replica,
@@ -75,7 +87,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         this.turn = new UnpackTurn(unpackers, wake);
         this.replica = replica;
         this.target = target;
-        this.start = new LocalRead(target, replica).step();
+        this.initialStep = new LocalRead(target, replica).step();
         this.sink = sink;
         this.wake = wake;
         this.background = background;
@@ -83,8 +95,8 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     }
 
     /**
-     * A source that is woken for as long as it is not closed. The caller has checked the target's
-     * position.
+     * Opens a source that watches the replica until it is closed. The caller has already checked
+     * the target's position.
      *
      * @throws RejectedException NOT_LEADER
      */
@@ -110,7 +122,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
     @Override
     public void onResigned(RejectedException reason) {
-        resigned = reason;
+        resignReason = reason;
         wake.run();
     }
 
@@ -119,13 +131,13 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         if (deferred != null) {
             return !turn.isWaiting();
         }
-        ColdRead reading = coldRead;
-        if (reading != null) {
-            return reading.isDone();
+        ColdRead inProgress = coldRead;
+        if (inProgress != null) {
+            return inProgress.isDone();
         }
         return cursor != null
-                || cold != null
-                || resigned != null
+                || coldRemainder != null
+                || resignReason != null
                 || (!downloading && (offset < readableEnd() || isStale()));
     }
 
@@ -134,9 +146,10 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     }
 
     /**
-     * Waiting here would hide the outage, and keep the consumer from a leader that it can reach.
+     * The error of a stale replica that has sent all that it knows to be committed. Waiting instead
+     * would hide the outage, and keep the consumer from trying a leader that it can reach.
      */
-    private RejectedException exhausted() {
+    private RejectedException staleReplicaError() {
         return new RejectedException(
                 ErrorCode.QUORUM_LOST,
                 "the metadata quorum is unreachable, and this replica of "
@@ -160,7 +173,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         return cursor != null && cursor.isLarge();
     }
 
-    /** The records from here on are read and unpacked again. */
+    /** Drops a large batch. Its unsent records are read and decompressed again later. */
     @Override
     public void pause() {
         if (isMidLargeBatch()) {
@@ -168,12 +181,15 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         }
     }
 
-    /** Reads again from {@link #offset}. The remaining cold pieces start later, so they go too. */
+    /**
+     * Drops buffered data, so that the next read starts at {@link #offset}. The rest of a cold read
+     * starts after that offset, so it is dropped too.
+     */
     private void rewind() {
         dropCursor();
-        if (cold != null) {
-            cold.close();
-            cold = null;
+        if (coldRemainder != null) {
+            coldRemainder.close();
+            coldRemainder = null;
         }
     }
 
@@ -192,7 +208,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             sink.packed(target, slice, replica.reads().watermarks());
             return used;
         }
-        // Until it is unpacked, close() releases the slice.
+        // Keep the slice in a field until it is decompressed, so that close() releases it.
         deferred = slice;
         reservedCopy = budget.reserveCopy(slice.sizeBytes());
         PlainCursor unpacked = PlainCursor.unpack(budget, slice, offset, turn::isGranted);
@@ -207,7 +223,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         return sendPlain(unpacked, creditBytes);
     }
 
-    /** Null until this thread may unpack it. */
+    /** Returns the deferred slice, or null until the calling thread may decompress it. */
     private @Nullable LogSlice takeDeferred() {
         if (turn.isGranted()) {
             return deferred;
@@ -218,40 +234,40 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         return null;
     }
 
-    /** What is to be sent next, or null if there is nothing yet. */
+    /** Returns the next slice to send, or null if none is ready. */
     private @Nullable LogSlice nextSlice(long creditBytes) {
         int bytesMax = (int) Math.min(pieceBytesMax(), creditBytes);
-        ColdRead reading = coldRead;
-        if (reading != null) {
-            if (!reading.isDone()) {
+        ColdRead inProgress = coldRead;
+        if (inProgress != null) {
+            if (!inProgress.isDone()) {
                 return null;
             }
             coldRead = null;
-            LogSlice read = reading.take();
+            LogSlice read = inProgress.take();
             if (read.sizeBytes() <= bytesMax) {
                 return read;
             }
-            cold = new SlicePieces(read);
+            coldRemainder = new SlicePieces(read);
         }
-        if (cold != null) {
-            return nextPiece(cold, bytesMax);
+        if (coldRemainder != null) {
+            return nextPiece(coldRemainder, bytesMax);
         }
-        RejectedException over = resigned;
-        if (over != null) {
-            throw over;
+        RejectedException reason = resignReason;
+        if (reason != null) {
+            throw reason;
         }
         if (offset >= readableEnd()) {
             if (isStale()) {
-                throw exhausted();
+                throw staleReplicaError();
             }
             return null;
         }
-        ReadStep step = start.at(offset);
+        ReadStep step = initialStep.at(offset);
         if (step.isInMemory()) {
             return read(step, bytesMax);
         }
-        readCold(step, nearDamage ? 1 : Math.max(coldBytes, bytesMax));
-        coldBytes = COLD_BYTES;
+        readCold(step, corruptionAhead ? 1 : Math.max(nextColdReadBytes, bytesMax));
+        nextColdReadBytes = COLD_READ_BYTES;
         return null;
     }
 
@@ -266,7 +282,9 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
                         done -> new ColdRead(() -> read(step, bytesMax), partition, done), wake);
     }
 
-    /** In the drain if the step is in memory, else on a background thread. */
+    /**
+     * Runs on the draining thread if the step is in memory, and otherwise on a background thread.
+     */
     private LogSlice read(ReadStep step, int bytesMax) {
         Watermarks marks = replica.reads().watermarks();
         // Set first, because the download may end before locate returns.
@@ -279,7 +297,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         long locatedEnd = located.nextOffset();
         LogSlice verified = step.verified(located, marks, false);
         if (verified.nextOffset() < locatedEnd) {
-            nearDamage = true;
+            corruptionAhead = true;
         }
         return step.withoutAborted(verified);
     }
@@ -289,11 +307,11 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             LogSlice piece = pieces.next(bytesMax);
             if (!pieces.hasNext()) {
                 pieces.close();
-                cold = null;
+                coldRemainder = null;
             }
             return piece;
         } catch (IOException e) {
-            throw start.unreadable(e);
+            throw initialStep.unreadable(e);
         }
     }
 

@@ -5,7 +5,7 @@ import io.kq.broker.partition.ReadReplica;
 /** One partition of a gRPC fetch and the replica on this node that serves it. */
 public record LocalRead(FetchTarget target, ReadReplica replica) {
 
-    /** Whether there is something to answer now: data, or an error. */
+    /** Whether a read would now return records or an error. */
     public boolean hasNews() {
         return step().hasNews();
     }

@@ -3,7 +3,7 @@ package io.kq.broker.fetch;
 import io.kq.log.slice.ForwardingSlice;
 import io.kq.log.slice.LogSlice;
 
-/** A slice that reports when it is closed, which a connection does as soon as it has sent it. */
+/** A slice with a callback for its closing. A connection closes a slice once it is sent. */
 record ObservedSlice(LogSlice slice, Runnable closed) implements ForwardingSlice {
 
     @Override

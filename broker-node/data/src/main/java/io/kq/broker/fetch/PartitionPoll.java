@@ -21,25 +21,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A long poll: repeats a pass over some partitions whenever one of them changes, until the pass has
- * a result or the time is up.
+ * A long poll, the counterpart of Kafka's delayed fetch. It repeats a read pass over some
+ * partitions whenever one of them changes, until the pass has a result or the wait time expires.
  *
- * <p>Its state belongs to one loop, where the result also completes. A pass that may block runs on
- * a background thread.
+ * <p>The poll's state is confined to one serial executor, its loop, where the result also
+ * completes. A pass that may block runs on a background thread. At most one pass runs at a time,
+ * and a result that arrives after a cancellation is passed to {@link Pass#discard}.
  *
  * @param <R> the result of a pass
  */
 public final class PartitionPoll<R> {
 
-    /** What a poll reads. Only {@link #read} may block. */
+    /** One read of all partitions of a poll. Only {@link #read} may block. */
     public interface Pass<R> {
 
         List<ReadReplica> replicas();
 
-        /** The poll begins to wait. The pass tells it of changes that its replicas do not. */
+        /**
+         * Called when the poll starts to wait. The pass notifies {@code poll} of changes that its
+         * replicas do not report.
+         */
         default void watch(PartitionWatcher poll) {}
 
-        /** The poll has ended. */
+        /** Called when the poll stops waiting. */
         default void unwatch(PartitionWatcher poll) {}
 
         /** Whether a partition has records or an error. */
@@ -49,20 +53,20 @@ public final class PartitionPoll<R> {
         boolean mayBlock(boolean last);
 
         /**
-         * The result; empty if the poll should wait for more.
+         * Returns the result, or empty if the poll should keep waiting.
          *
-         * @param last whether the time is up, so that there must be a result
+         * @param last whether the wait time has expired, in which case there must be a result
          */
         Optional<R> read(boolean last, boolean inBackground);
 
-        /** Releases a result that came too late. */
+        /** Releases a result that the poll no longer needs. */
         void discard(R result);
     }
 
     private final Pass<R> pass;
     private final Executor loop;
 
-    /** Runs a task on the loop when the time is up. */
+    /** Schedules a task on the loop for when the wait time expires. */
     private final Function<Runnable, Cancellable> deadline;
 
     private final Executor background;
@@ -77,8 +81,8 @@ public final class PartitionPoll<R> {
     /** Whether a background thread is reading. */
     private boolean reading;
 
-    /** Whether something happened that the background thread may have missed. */
-    private boolean stale;
+    /** Whether a wake-up arrived during a background read, which may have missed the change. */
+    private boolean retryAfterRead;
 
     private PartitionPoll(
             Pass<R> pass,
@@ -93,7 +97,7 @@ public final class PartitionPoll<R> {
         this.expired = waitMax.compareTo(Duration.ZERO) <= 0;
     }
 
-    /** A poll, not yet started, that belongs to a connection's event loop. */
+    /** Creates a poll whose loop is a connection's event loop. The caller starts it. */
     static <R> PartitionPoll<R> on(
             ScheduledExecutorService loop, Pass<R> pass, Duration waitMax, Executor background) {
         Function<Runnable, Cancellable> deadline =
@@ -116,13 +120,13 @@ public final class PartitionPoll<R> {
         return poll.result;
     }
 
-    /** Starts the poll. On its loop. */
+    /** Starts the poll. Call it on the poll's loop. */
     public CompletableFuture<R> start() {
         attempt();
         return result;
     }
 
-    /** Fails the result with NOT_READY, unless it is complete. On its loop. */
+    /** Fails the result with NOT_READY, unless it is complete. Call it on the poll's loop. */
     public void cancel() {
         fail(new RejectedException(ErrorCode.NOT_READY, "the connection is closing"));
     }
@@ -132,17 +136,17 @@ public final class PartitionPoll<R> {
             return;
         }
         if (reading) {
-            stale = true;
+            retryAfterRead = true;
             return;
         }
         try {
             boolean last = expired;
             if (!pass.mayBlock(last)) {
-                conclude(pass.read(last, false));
+                completeOrWait(pass.read(last, false));
                 return;
             }
             reading = true;
-            stale = false;
+            retryAfterRead = false;
             var unused =
                     CompletableFuture.supplyAsync(() -> pass.read(last, true), background)
                             .whenComplete(this::onBackgroundRead);
@@ -160,8 +164,8 @@ public final class PartitionPoll<R> {
                 submit(
                         () -> {
                             reading = false;
-                            conclude(read);
-                            if (stale) {
+                            completeOrWait(read);
+                            if (retryAfterRead) {
                                 attempt();
                             }
                         });
@@ -170,7 +174,7 @@ public final class PartitionPoll<R> {
         }
     }
 
-    private void conclude(Optional<R> read) {
+    private void completeOrWait(Optional<R> read) {
         if (read.isPresent()) {
             if (!result.complete(read.get())) {
                 pass.discard(read.get());
@@ -216,7 +220,7 @@ public final class PartitionPoll<R> {
         }
     }
 
-    /** False if the event loop has ended, and the connection with it. */
+    /** Runs a task on the loop. Returns false if the loop, and so the connection, has ended. */
     private boolean submit(Runnable task) {
         try {
             loop.execute(task);
@@ -226,7 +230,7 @@ public final class PartitionPoll<R> {
         }
     }
 
-    /** Turns any number of wake-ups, from any thread, into one attempt on the loop. */
+    /** Coalesces any number of wake-ups, from any thread, into one attempt on the loop. */
     private final class Watcher implements PartitionWatcher, Runnable {
 
         private final AtomicBoolean queued = new AtomicBoolean();

@@ -8,12 +8,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one read of one partition gave: packed or plain data as asked for, both empty if there was
- * nothing to read, or why it failed.
+ * The result of reading one partition for a unary fetch: data in the requested format, or an error.
+ * Both {@code packed} and {@code plain} are empty if there was nothing to read.
  *
- * @param sizeBytes of the data, about
- * @param nextOffset where the reader goes on
- * @param marks null exactly when {@code failure} is not
+ * @param sizeBytes the approximate size of the data
+ * @param nextOffset the consumer's position after this data
+ * @param marks null if and only if the read failed
  */
 public record PartitionRead(
         FetchTarget target,

@@ -31,18 +31,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * All ways to read the partitions of this node, and the background threads for what may have to
- * come from the disk. Any thread; never blocks.
+ * The entry point for reading this node's partitions: fetch streams, long polls and lookups. It
+ * owns three thread pools, for reads that may reach the disk, for lookups, and for decompressing
+ * large batches.
+ *
+ * <p>Any thread may call it, and no method blocks unless the queue of disk reads is full. The
+ * submitting thread then runs the read itself.
  */
 public final class PartitionReads implements AutoCloseable {
 
-    /** Of one client's stream. */
+    /** The most subscriptions in one client's stream. */
     public static final int SUBSCRIPTIONS_MAX = 10_000;
 
     private static final int THREADS = 4;
     private static final int QUEUE_MAX = 10_000;
 
-    /** Whoever looks for something in logs must not keep those waiting who read them. */
+    /** Lookups have their own pool, so that they do not delay fetches. */
     private static final int LOOKUP_THREADS = 2;
 
     /** Decompressing large batches for consumers may take half of the processors. */
@@ -65,26 +69,28 @@ public final class PartitionReads implements AutoCloseable {
         this.unpackers = threads.refusing("kq-unpack", UNPACK_THREADS, QUEUE_MAX);
     }
 
-    /** Decides whether a subscription may be opened, and for how long it lasts. */
+    /** Authorizes a subscription. It may wrap the source to end the subscription later. */
     public interface Guard {
         /** Opens {@code source}, or throws a {@link RejectedException}. */
         CreditedSource open(FetchTarget target, Supplier<CreditedSource> source);
     }
 
-    /** A stream for one reader. The caller closes it. */
+    /** Opens a fetch stream for one consumer. The caller closes it. */
     public CreditedSession<FetchTarget> open(FetchSink sink, Guard guard) {
         return new CreditedSession<>(
-                (target, wake) -> guard.open(target, () -> charged(target, sink, wake)),
+                (target, wake) ->
+                        guard.open(target, () -> openWithinMemoryLimit(target, sink, wake)),
                 sink,
                 SUBSCRIPTIONS_MAX,
                 background);
     }
 
-    private CreditedSource charged(FetchTarget target, FetchSink sink, Runnable wake) {
-        return subscriptions.open(() -> source(target, sink, wake));
+    private CreditedSource openWithinMemoryLimit(
+            FetchTarget target, FetchSink sink, Runnable wake) {
+        return subscriptions.open(() -> openSource(target, sink, wake));
     }
 
-    private CreditedSource source(FetchTarget target, FetchSink sink, Runnable wake) {
+    private CreditedSource openSource(FetchTarget target, FetchSink sink, Runnable wake) {
         ReadRoute route = route(target);
         if (!(route instanceof ReadReplica replica)) {
             return sink.remote(target, (RemoteLeader) route, wake);
@@ -92,7 +98,7 @@ public final class PartitionReads implements AutoCloseable {
         ReadStep step = new LocalRead(target, replica).step();
         Supplier<CreditedSource> source =
                 () ->
-                        redirecting(
+                        withRackRedirect(
                                 replica,
                                 target.options(),
                                 LocalFetchSource.open(
@@ -106,8 +112,8 @@ public final class PartitionReads implements AutoCloseable {
     }
 
     /**
-     * Where a fetch goes, as {@link ReadRouting#route(String, int, java.util.UUID, ReadOptions,
-     * long)}.
+     * Finds the replica that serves a fetch, with {@link ReadRouting#route(String, int,
+     * java.util.UUID, ReadOptions, long)}.
      */
     public ReadRoute route(FetchTarget target) {
         return registry.readRouting()
@@ -119,8 +125,8 @@ public final class PartitionReads implements AutoCloseable {
                         target.offset());
     }
 
-    /** A consumer at the leader moves to its rack's follower once that is back in sync. */
-    private CreditedSource redirecting(
+    /** Redirects a consumer from the leader to its rack's follower once that is back in sync. */
+    private CreditedSource withRackRedirect(
             ReadReplica replica, ReadOptions options, CreditedSource source) {
         if (!options.isRedirectable()) {
             return source;
@@ -132,10 +138,12 @@ public final class PartitionReads implements AutoCloseable {
     }
 
     /**
-     * One answer with all of {@code reads}, in their order, as soon as one of them has data or an
-     * error, at the latest after {@code waitMax}. Cancelling it ends the wait.
+     * Starts a long poll that returns one result for each of {@code reads}, in order. It completes
+     * as soon as one has data or an error, or else after {@code waitMax}. Cancelling the future
+     * ends the wait.
      *
-     * @param bytesMax over all; the first that has any gives at least one batch
+     * @param bytesMax the limit for all partitions together. The first partition with data returns
+     *     at least one batch.
      */
     public CompletableFuture<List<PartitionRead>> poll(
             List<LocalRead> reads, long bytesMax, Duration waitMax) {
@@ -152,7 +160,7 @@ public final class PartitionReads implements AutoCloseable {
         return CompletableFuture.completedFuture(budget).thenApplyAsync(work, coldReads);
     }
 
-    /** A poll for slices, not yet started, that belongs to {@code loop}. */
+    /** Creates a poll for slices that runs on {@code loop}. The caller starts it. */
     public PartitionPoll<List<SliceRead>> pollSlices(
             List<SliceRequest> requests,
             PollLimits limits,
@@ -168,10 +176,10 @@ public final class PartitionReads implements AutoCloseable {
     }
 
     /**
-     * Runs what takes its time in logs, such as a search by time. All that one request wants is one
-     * piece of work: it waits for its turn as a whole.
+     * Runs slow work on logs, such as a search by timestamp, on a lookup thread. Submit all lookups
+     * of a request as one task, so that the request is queued as a whole.
      *
-     * @throws RejectedException OVERLOADED: too many wait already
+     * @throws RejectedException OVERLOADED if the queue is full
      */
     public void lookUp(Runnable work) {
         try {
@@ -182,7 +190,10 @@ public final class PartitionReads implements AutoCloseable {
         }
     }
 
-    /** Deletes a partition's records before an offset, -1: all committed; answers the new start. */
+    /**
+     * Deletes a partition's records before an offset, where -1 stands for the high watermark.
+     * Completes with the new log start offset.
+     */
     public CompletableFuture<Long> deleteRecords(PartitionLeader leader, long beforeOffset) {
         return CompletableFuture.completedFuture(beforeOffset)
                 .thenComposeAsync(leader::deleteRecords, this::lookUp);
@@ -193,7 +204,7 @@ public final class PartitionReads implements AutoCloseable {
         return coldReads.oldest();
     }
 
-    /** Ends the background threads. Streams that are still open get no cold data any more. */
+    /** Stops the background threads. Streams that are still open get no further cold data. */
     @Override
     public void close() {
         background.shutdown();

@@ -16,24 +16,26 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unpacks whole batches record by record, leaving out control batches and what lies before the
- * offset that was asked for. Holds the stored bytes and one decompressed batch. One owner, who
- * closes it.
+ * Decodes whole batches into records for the plain format. It skips control batches and the records
+ * before the requested offset.
+ *
+ * <p>A cursor holds the stored bytes and at most one decompressed batch, whose memory is reserved
+ * in the {@link UnpackBudget}. It is not thread-safe, and its owner must close it.
  */
 final class PlainCursor implements AutoCloseable {
 
-    /** Bound of one batch's records when decompressed. */
+    /** The limit on the decompressed size of one batch's records. */
     static final int BATCH_BYTES_MAX = 64 << 20;
 
-    /** From this on an unpacked batch is not kept while its reader does not read. */
+    /** A cursor that holds more than this is not kept while its consumer is stalled. */
     private static final int LARGE_BYTES = 1 << 20;
 
-    /** What a record's fields cost on the wire beside key, value and headers, at most. */
+    /** An upper bound on a record's wire size, apart from its key, value and headers. */
     private static final int RECORD_OVERHEAD_BYTES = 48;
 
     private static final int HEADER_OVERHEAD_BYTES = 16;
 
-    /** Larger messages are refused by clients. */
+    /** Clients reject larger messages. */
     private static final int MESSAGE_BYTES_MAX = (4 << 20) - (64 << 10);
 
     private final UnpackBudget budget;
@@ -42,26 +44,26 @@ final class PlainCursor implements AutoCloseable {
     private final BooleanSupplier mayUnpackLarge;
     private @Nullable RecordReader reader;
 
-    /** Of the budget. */
+    /** The reservation for the current decompressed batch. */
     private @Nullable Reservation memory;
 
-    /** Read but not taken. */
+    /** The next record to return, already decoded; null at the end. */
     private @Nullable BatchRecord pending;
 
     private long pendingBytes;
 
     private long nextOffset;
 
-    /** The next offset after the last batch that was opened. */
+    /** The offset that follows the last batch that was opened. */
     private long batchEndOffset;
 
     private long takenBytes;
 
     /**
-     * Takes whole batches over.
+     * Creates a cursor that takes ownership of {@code batches}, a buffer of whole batches.
      *
-     * @param mayUnpackLarge asked before a batch that decompresses to a large size; if not, the
-     *     cursor ends before that batch
+     * @param mayUnpackLarge whether the calling thread may decompress a large batch. If not, the
+     *     cursor ends before that batch.
      */
     PlainCursor(
             UnpackBudget budget,
@@ -81,7 +83,7 @@ final class PlainCursor implements AutoCloseable {
         }
     }
 
-    /** Reads the slice, which stays the caller's. */
+    /** Creates a cursor over a copy of the slice. The caller still closes the slice. */
     static PlainCursor unpack(
             UnpackBudget budget, LogSlice slice, long fromOffset, BooleanSupplier mayUnpackLarge) {
         ByteBuffer bytes = ByteBuffer.allocate(slice.sizeBytes());
@@ -95,9 +97,10 @@ final class PlainCursor implements AutoCloseable {
     }
 
     /**
-     * The next records, at most {@code bytesMax}, at least one unless at the end.
+     * Returns the next records, up to {@code bytesMax}, but at least one unless the cursor is at
+     * its end.
      *
-     * @throws RejectedException MESSAGE_TOO_LARGE: the next record is larger than a message
+     * @throws RejectedException MESSAGE_TOO_LARGE if the next record does not fit into a message
      */
     List<BatchRecord> take(int bytesMax) {
         List<BatchRecord> taken = new ArrayList<>();
@@ -123,12 +126,15 @@ final class PlainCursor implements AutoCloseable {
         return taken;
     }
 
-    /** An upper bound of what the last {@link #take} gave, as plain records on the wire. */
+    /** An upper bound on the wire size of the records that the last {@link #take} returned. */
     long takenBytes() {
         return takenBytes;
     }
 
-    /** Moves {@link #pending} on; at the end, {@link #nextOffset} is that of the last batch. */
+    /**
+     * Decodes the next record into {@link #pending}. At the end, moves {@link #nextOffset} past the
+     * last batch that was opened.
+     */
     private void advance() {
         pending = null;
         while (pending == null) {
@@ -144,7 +150,8 @@ final class PlainCursor implements AutoCloseable {
     }
 
     private boolean openNext() {
-        // Its memory goes back to the budget, so it must be collectable while the next one grows.
+        // The previous batch's reservation is released here, so its buffer must be garbage before
+        // the next batch is decompressed.
         reader = null;
         close();
         Optional<UnpackBudget.Unpacked> next =
@@ -160,20 +167,23 @@ final class PlainCursor implements AutoCloseable {
         return next.isPresent();
     }
 
-    /** Copies nothing of a record that is too large to send: the budget covers no second copy. */
+    /**
+     * Decodes the current record. One that is too large to send is not copied, because the budget
+     * covers no second copy.
+     */
     private void read(RecordReader from) {
-        long leastBytes =
+        long minBytes =
                 Math.max(from.recordSizeBytes(), (long) HEADER_OVERHEAD_BYTES * from.headerCount());
         BatchRecord record =
-                leastBytes > MESSAGE_BYTES_MAX
+                minBytes > MESSAGE_BYTES_MAX
                         ? new BatchRecord(
                                 from.offset(), from.timestampMillis(), null, null, List.of())
                         : from.record();
         pending = record;
-        pendingBytes = Math.max(leastBytes, wireBytes(record));
+        pendingBytes = Math.max(minBytes, wireBytes(record));
     }
 
-    /** Gives up its part of the budget. Idempotent. */
+    /** Releases the cursor's memory reservation. Idempotent. */
     @Override
     public void close() {
         if (memory != null) {
@@ -181,7 +191,7 @@ final class PlainCursor implements AutoCloseable {
         }
     }
 
-    /** Whether it holds so much that it must not be kept for a reader that does not read. */
+    /** Whether the cursor holds too much memory to be kept for a stalled consumer. */
     boolean isLarge() {
         return batches.capacity() + (reader == null ? 0 : reader.heldBytes()) > LARGE_BYTES;
     }
@@ -190,12 +200,12 @@ final class PlainCursor implements AutoCloseable {
         return pending == null;
     }
 
-    /** Whether it is at its end because it may not unpack the next batch. */
+    /** Whether the cursor ended before a large batch that it was not allowed to decompress. */
     boolean endedEarly() {
         return isAtEnd() && batches.hasRemaining();
     }
 
-    /** Where the reader goes on after what was taken. */
+    /** The consumer's position after the records that were taken. */
     long nextOffset() {
         return nextOffset;
     }

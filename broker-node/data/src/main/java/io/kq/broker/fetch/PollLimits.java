@@ -3,29 +3,32 @@ package io.kq.broker.fetch;
 import java.time.Duration;
 
 /**
- * When a poll for slices completes, and with how much.
+ * The size and time limits of a poll for slices.
  *
- * @param bytesMin it waits for this much; less than 1: it does not wait
- * @param bytesMax over all partitions; negative: it returns no records, not even a first batch
- * @param sendsFiles whether the connection can send from a file, as one without TLS can
+ * @param bytesMin the poll waits for this many bytes; below 1, it does not wait
+ * @param bytesMax the limit for all partitions together. If negative, the poll returns no records,
+ *     not even a first batch.
+ * @param sendsFiles whether the connection can use sendfile, as one without TLS can
  */
 public record PollLimits(int bytesMin, int bytesMax, Duration waitMax, boolean sendsFiles) {
 
-    /** Only the watermarks, at once. */
+    /** Returns only the watermarks, without waiting. */
     public static final PollLimits NO_RECORDS = new PollLimits(0, -1, Duration.ZERO);
 
-    /** For a caller that copies the bytes. */
+    /** Limits for a caller that copies the bytes instead of using sendfile. */
     public PollLimits(int bytesMin, int bytesMax, Duration waitMax) {
         this(bytesMin, bytesMax, waitMax, false);
     }
 
-    /** The same for at most {@code bytes}; it does not wait for more than it may return. */
+    /**
+     * Caps both sizes at {@code bytes}, so that the poll does not wait for more than it may return.
+     */
     public PollLimits atMost(int bytes) {
         return new PollLimits(
                 Math.min(bytesMin, bytes), Math.min(bytesMax, bytes), waitMax, sendsFiles);
     }
 
-    /** The same sizes, at once. */
+    /** Returns these limits with a wait time of zero. */
     public PollLimits withoutWait() {
         return new PollLimits(bytesMin, bytesMax, Duration.ZERO, sendsFiles);
     }

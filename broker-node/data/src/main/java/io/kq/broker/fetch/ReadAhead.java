@@ -32,10 +32,10 @@ public final class ReadAhead {
     private final Executor background;
     private final Map<ReadReplica, Expected> expected = new ConcurrentHashMap<>();
 
-    /** Whether the latest expectation came true. */
+    /** Whether the last prediction of the consumer's next fetch was right. */
     private volatile boolean predictable;
 
-    /** One at a time, to leave threads to the fetches that wait. Guarded by this. */
+    /** Chains the loads, so that they leave threads for waiting fetches. Guarded by this. */
     private CompletableFuture<?> loads = CompletableFuture.completedFuture(null);
 
     ReadAhead(ScheduledExecutorService timers, Executor background) {
@@ -76,7 +76,7 @@ public final class ReadAhead {
     /**
      * Whether a read may have to wait, either for the disk or in {@link #take}. Never blocks.
      *
-     * @param roomBytes the least that the partitions before it leave of the response
+     * @param roomBytes the minimum space that the preceding partitions leave in the response
      */
     boolean mayBlock(SliceRequest request, int bytesMax, long roomBytes) {
         Expected next = expected.get(request.replica());

@@ -16,12 +16,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * One read of one partition for a consumer, in either protocol: {@link #check} its position, {@link
- * #locate} the batches, and have them {@link #verified}. Any thread. Each may block unless the read
- * {@linkplain #isInMemory is in memory}, and fails with a {@link RejectedException}.
+ * One read of one partition for a consumer, in either protocol. The caller runs {@link #check} on
+ * the position, finds the batches with {@link #locate}, and checks their CRCs with {@link
+ * #verified}.
  *
- * @param leaderEpoch the newest that the consumer knows of; negative: none
- * @param lastEpoch of the record before {@code offset}, or a later one; negative: not known
+ * <p>Any thread may call these steps. Each may block unless the read {@linkplain #isInMemory is in
+ * memory}, and fails with a {@link RejectedException}.
+ *
+ * @param leaderEpoch the latest leader epoch that the consumer knows; negative if it knows none
+ * @param lastEpoch the leader epoch of the record before {@code offset}, or a later one; negative
+ *     if unknown
  */
 record ReadStep(
         ReadReplica replica, long offset, int leaderEpoch, int lastEpoch, Isolation isolation) {
@@ -32,7 +36,7 @@ record ReadStep(
                 replica, laterOffset, FetchTarget.NO_EPOCH, FetchTarget.NO_EPOCH, isolation);
     }
 
-    /** Whether all of it can run on an event loop. */
+    /** Whether no step of the read blocks, so that it can run on an event loop. */
     boolean isInMemory() {
         return log().isHot(offset, isolation) && isCheckInMemory();
     }
@@ -46,20 +50,21 @@ record ReadStep(
         return leaderEpoch > replica.leaderEpoch();
     }
 
-    /** Whether it would yield records or an error. Never blocks. */
+    /** Whether the read would return records or an error. Never blocks. */
     boolean hasNews() {
         return knowsNewerLeader() || log().hasNews(offset, isolation);
     }
 
     /**
-     * Checks the consumer's leader epoch, history and offset.
+     * Validates the consumer's leader epoch and offset, and checks for log divergence.
      *
      * @return where the log diverges from what the consumer has read, if it does (KIP-320)
-     * @throws RemoteMissException that needs a download, after which the watchers are woken
+     * @throws RemoteMissException if the check needs a download, which wakes the replica's watchers
+     *     when it ends
      */
     Optional<EpochEnd> check() {
         log().checkKnows(leaderEpoch);
-        Optional<EpochEnd> divergence = awaiting(() -> log().divergence(offset, lastEpoch));
+        Optional<EpochEnd> divergence = withWakeOnMiss(() -> log().divergence(offset, lastEpoch));
         if (divergence.isEmpty()) {
             log().checkOffset(offset);
         }
@@ -75,18 +80,19 @@ record ReadStep(
     }
 
     /**
-     * Whole batches below {@code marks}, at least one if there is one. They are not verified. While
-     * they are downloaded it is a {@link PendingSlice}, and the replica's watchers will be woken.
+     * Finds whole batches below {@code marks}, at least one if any exists, without verifying them.
+     * While they are being downloaded, returns a {@link PendingSlice}, and the download wakes the
+     * replica's watchers when it ends.
      */
     LogSlice locate(Watermarks marks, int bytesMax) {
         try {
-            return awaiting(() -> log().read(offset, marks, isolation, bytesMax));
+            return withWakeOnMiss(() -> log().read(offset, marks, isolation, bytesMax));
         } catch (RemoteMissException miss) {
             return PendingSlice.at(offset);
         }
     }
 
-    private <T> T awaiting(Supplier<T> read) {
+    private <T> T withWakeOnMiss(Supplier<T> read) {
         while (true) {
             try {
                 return read.get();
@@ -99,11 +105,12 @@ record ReadStep(
     }
 
     /**
-     * Takes a located slice over, and checks its CRCs unless it is hot. If it is damaged, only its
-     * first batch is returned, so that a consumer gets all batches before the damage.
+     * Takes ownership of a located slice, and checks its CRCs unless it is hot. If the slice is
+     * corrupt, returns only its first batch, so that a consumer gets every batch before the
+     * corruption.
      *
-     * @param sendsFiles whether the caller can send it from its file
-     * @throws RejectedException STORAGE_FAULT: the first batch is damaged or unreadable
+     * @param sendsFiles whether the caller can send the slice with sendfile
+     * @throws RejectedException STORAGE_FAULT if the first batch is corrupt or unreadable
      */
     LogSlice verified(LogSlice located, Watermarks marks, boolean sendsFiles) {
         if (located.isHot()) {
@@ -136,7 +143,10 @@ record ReadStep(
         }
     }
 
-    /** Takes a verified slice over, for a consumer that gets no list of aborted transactions. */
+    /**
+     * Takes ownership of a verified slice and filters out aborted records, for a consumer that gets
+     * no list of aborted transactions.
+     */
     LogSlice withoutAborted(LogSlice verified) {
         try {
             return FilteredSlice.of(verified);

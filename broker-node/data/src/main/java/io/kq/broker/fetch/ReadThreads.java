@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Runs reads that may wait for the disk, and knows their age, queueing included. Any thread. */
+/**
+ * Runs reads that may wait for the disk, and tracks their age, including the time in the queue. Any
+ * thread may call it.
+ */
 final class ReadThreads implements Executor {
 
     private final Executor threads;
@@ -24,10 +27,10 @@ final class ReadThreads implements Executor {
     }
 
     /**
-     * Starts a read that wakes a stream. That does not count as part of it: the thread may then
-     * serve the stream for as long as it has records.
+     * Starts a read that wakes a stream when it is done. Its age stops before the wake-up, because
+     * the thread may then serve the stream for as long as that has records.
      *
-     * @param read creates the read from what it must run when it is done
+     * @param read creates the read, given the callback that it must run when it is done
      */
     <T extends Runnable> T start(Function<Runnable, T> read, Runnable wake) {
         Object key = new Object();

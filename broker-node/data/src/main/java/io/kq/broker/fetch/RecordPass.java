@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A poll that copies records to the heap as soon as one partition has data or an error. It always
- * reads in the background, because it may have to decompress them.
+ * The pass of a unary gRPC fetch. It copies records to the heap as soon as one partition has data
+ * or an error. It always reads on a background thread, because it may have to decompress them.
  *
- * @param bytesMax over all partitions
+ * @param bytesMax the limit for all partitions together
  */
 record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
         implements PartitionPoll.Pass<List<PartitionRead>> {
@@ -54,26 +54,26 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
         return read.failure() == null && read.nextOffset() == read.target().offset();
     }
 
-    /** The reads hold only heap. */
+    /** Does nothing, because the results hold only heap memory. */
     @Override
     public void discard(List<PartitionRead> reads) {}
 
     private List<PartitionRead> readAll() {
         List<PartitionRead> reads = new ArrayList<>(parts.size());
-        long left = bytesMax;
+        long remainingBytes = bytesMax;
         for (LocalRead part : parts) {
-            PartitionRead read = readPart(part, left);
-            if (left < bytesMax && read.sizeBytes() > left) {
-                // A batch that is larger than what is left goes out whole, but only as the first.
+            PartitionRead read = readPart(part, remainingBytes);
+            if (remainingBytes < bytesMax && read.sizeBytes() > remainingBytes) {
+                // Only the first batch of the response may exceed the limit.
                 read = readPart(part, 0);
             }
             reads.add(read);
-            left -= read.sizeBytes();
+            remainingBytes -= read.sizeBytes();
         }
         return reads;
     }
 
-    private PartitionRead readPart(LocalRead part, long left) {
+    private PartitionRead readPart(LocalRead part, long remainingBytes) {
         FetchTarget target = part.target();
         LeaderLog log = part.replica().reads();
         ReadStep step = part.step();
@@ -84,10 +84,10 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
             }
             step.checkNotDiverged();
             Watermarks marks = log.watermarks();
-            if (left <= 0) {
+            if (remainingBytes <= 0) {
                 return PartitionRead.plain(target, List.of(), 0, target.offset(), marks);
             }
-            int partBytesMax = (int) Math.min(target.bytesMax(), left);
+            int partBytesMax = (int) Math.min(target.bytesMax(), remainingBytes);
             LogSlice verified = step.verified(step.locate(marks, partBytesMax), marks, false);
             try (LogSlice slice = step.withoutAborted(verified)) {
                 return copy(target, slice, marks, partBytesMax);

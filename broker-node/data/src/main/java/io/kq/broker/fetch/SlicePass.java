@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A poll for slices of logs, with a read for each request in their order. It waits until there are
- * enough bytes or an error. Hot data and finished read-aheads are served on the poll's loop,
- * because a hand-off to another thread takes far longer than such a read.
+ * The pass of a Kafka fetch, which returns one read of log slices for each request, in order. It
+ * waits until there are enough bytes or an error. Hot data and finished read-aheads are served on
+ * the poll's loop, because a hand-off to another thread takes far longer than such a read.
  */
 record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead)
         implements PartitionPoll.Pass<List<SliceRead>> {

@@ -45,7 +45,10 @@ public record SliceRead(
         return new SliceRead(new EmptySlice(-1), UNKNOWN, null, failure);
     }
 
-    /** Whether waiting would not add to it: it is an error, or stops short of the end. */
+    /**
+     * Whether the poll should stop waiting: the read failed, found a divergence, or left records
+     * unread for a reason other than a download.
+     */
     boolean isFinal(Isolation isolation) {
         return failure != null
                 || divergence != null

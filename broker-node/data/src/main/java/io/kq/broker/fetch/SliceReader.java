@@ -18,9 +18,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a {@link SlicePass} over its partitions, in their order. The first batch is returned
- * whatever its size, so that a consumer always advances; all others only within both limits
- * (KIP-74). One thread; {@link SlicePass#mayBlock} tells whether it blocks.
+ * One run of a {@link SlicePass} over its partitions, in order. The first batch is returned
+ * whatever its size, so that a consumer always advances. All others must fit both the partition's
+ * and the response's limit (KIP-74).
+ *
+ * <p>One thread uses a reader, once. {@link SlicePass#mayBlock} tells whether it may block.
  */
 final class SliceReader {
 
@@ -33,18 +35,19 @@ final class SliceReader {
     private final boolean inBackground;
     private final List<SliceRead> reads;
 
-    /** The indexes of the reads that were made ahead, and so are verified. */
+    /** The indexes of the reads that came from the read-ahead, and so are already verified. */
     private final BitSet readAhead = new BitSet();
 
     private long totalBytes;
 
-    /** Once a batch does not fit into the total, looking into more logs would rarely pay. */
+    /** Set once a batch does not fit the response, after which reading more logs rarely helps. */
     private boolean full;
 
     /**
-     * A pass that has not begun.
+     * Prepares a run.
      *
-     * @param ahead of the consumer's connection; null if the pass is itself ahead
+     * @param ahead the read-ahead of the consumer's connection; null if this run is itself a
+     *     read-ahead
      */
     SliceReader(
             List<SliceRequest> requests,
@@ -60,23 +63,23 @@ final class SliceReader {
     }
 
     /**
-     * A read for each request; empty if the poll should wait for more.
+     * Returns a read for each request, or empty if the poll should keep waiting.
      *
-     * @param last whether the poll's time is up
+     * @param last whether the poll's wait time has expired
      */
     Optional<List<SliceRead>> read(boolean last) {
         boolean returned = false;
         try {
             boolean ready = last;
-            long awaitedBytes = 0;
+            long bytesTowardsMin = 0;
             for (SliceRequest request : requests) {
                 SliceRead read = read(request);
                 reads.add(read);
                 totalBytes += read.slice().sizeBytes();
-                awaitedBytes += isEmptyBatch(read.slice()) ? 0 : read.slice().sizeBytes();
+                bytesTowardsMin += isEmptyBatch(read.slice()) ? 0 : read.slice().sizeBytes();
                 ready |= read.isFinal(request.isolation());
             }
-            if (!ready && awaitedBytes < limits.bytesMin()) {
+            if (!ready && bytesTowardsMin < limits.bytesMin()) {
                 return Optional.empty();
             }
             for (int i = 0; i < reads.size(); i++) {
@@ -94,8 +97,9 @@ final class SliceReader {
     }
 
     /**
-     * The empty batch at a log's end does not end a poll's wait. kafka-go takes an early response
-     * without records for a reason to start again at offset 1, and a late one for a timeout.
+     * The empty batch at the end of a log does not count towards the poll's minimum size. kafka-go
+     * restarts at offset 1 after an early response without records, but treats a late one as a
+     * timeout.
      */
     private static boolean isEmptyBatch(LogSlice slice) {
         return slice.sizeBytes() == RecordBatchHeader.SIZE_BYTES;
@@ -109,7 +113,7 @@ final class SliceReader {
             if (divergence != null) {
                 return new SliceRead(new EmptySlice(request.offset()), marks, divergence, null);
             }
-            return new SliceRead(fitting(request, marks), marks, null, null);
+            return new SliceRead(readWithinLimits(request, marks), marks, null, null);
         } catch (RemoteMissException miss) {
             Watermarks marks = request.replica().reads().committedWatermarks();
             return new SliceRead(PendingSlice.at(request.offset()), marks, null, null);
@@ -120,19 +124,19 @@ final class SliceReader {
         }
     }
 
-    private LogSlice fitting(SliceRequest request, Watermarks marks) throws IOException {
+    private LogSlice readWithinLimits(SliceRequest request, Watermarks marks) throws IOException {
         if (full || request.offset() >= marks.end(request.isolation())) {
             return new EmptySlice(request.offset());
         }
         long roomBytes = Math.max(0, limits.bytesMax() - totalBytes);
         int bytesMax = (int) Math.min(request.bytesMax(), roomBytes);
-        // An oversized first batch can leave too little room, but a loop must not read less
-        // instead.
+        // An oversized first batch can leave less room than mayBlock assumed. An event loop must
+        // still take the read-ahead, because a smaller read could block.
         LogSlice slice =
                 takeReadAhead(
                         request, marks, inBackground ? bytesMax : request.bytesWithin(limits));
         if (slice == null) {
-            slice = withRecords(request, marks, bytesMax);
+            slice = readSkippingEmptyBatches(request, marks, bytesMax);
         }
         if (totalBytes == 0 || slice.sizeBytes() <= bytesMax) {
             return slice;
@@ -156,7 +160,9 @@ final class SliceReader {
         return slice;
     }
 
-    /** The next read starts once this one is sent, and so can reuse its memory. */
+    /**
+     * Starts the next read-ahead when this slice has been sent, so that it can reuse the memory.
+     */
     private SliceRead withReadAhead(SliceRequest request, SliceRead read) {
         LogSlice slice = read.slice();
         if (ahead == null || slice.sizeBytes() == 0 || slice.isHot()) {
@@ -175,11 +181,12 @@ final class SliceReader {
     }
 
     /**
-     * Compaction leaves empty batches where Kafka's leaves gaps. Some Kafka clients fail on two of
-     * them in a row, or on a response that has batches but no record.
+     * Reads the next batches, and turns empty ones into offset gaps. kq's compaction leaves empty
+     * batches where Kafka's leaves gaps. Some Kafka clients fail on two of them in a row, or on a
+     * response that has batches but no record.
      */
-    private static LogSlice withRecords(SliceRequest request, Watermarks marks, int bytesMax)
-            throws IOException {
+    private static LogSlice readSkippingEmptyBatches(
+            SliceRequest request, Watermarks marks, int bytesMax) throws IOException {
         long offset = request.offset();
         while (true) {
             ReadStep step = request.step().at(offset);
@@ -202,8 +209,9 @@ final class SliceReader {
     }
 
     /**
-     * Other logs have placeholders only for offsets that a mirror or a tier lacks, and their slices
-     * are not read unless they can consist of those. Closes the slice on failure.
+     * Whether the slice must be scanned for empty batches. A log that is not compacted has them
+     * only for offsets that a mirror or a tier lacks, so its slice is read only if its size allows
+     * that it consists of them. Closes the slice on failure.
      */
     private static boolean mayHaveEmptyBatches(SliceRequest request, LogSlice slice)
             throws IOException {

@@ -6,13 +6,16 @@ import io.kq.broker.partition.ReadReplica;
 /**
  * One partition of a poll for slices.
  *
- * @param bytesMax exceeded only by the first batch of the whole poll
- * @param lastEpoch of the record before {@code offset}; negative: not known
+ * @param bytesMax the partition's limit, which only the first batch of the whole poll may exceed
+ * @param lastEpoch the leader epoch of the record before {@code offset}; negative if unknown
  */
 public record SliceRequest(
         ReadReplica replica, long offset, int bytesMax, int lastEpoch, Isolation isolation) {
 
-    /** The request layer has checked the consumer's leader epoch, by Kafka's stricter rule. */
+    /**
+     * Omits the consumer's leader epoch, which the request layer has checked by Kafka's stricter
+     * rule.
+     */
     ReadStep step() {
         return new ReadStep(replica, offset, FetchTarget.NO_EPOCH, lastEpoch, isolation);
     }
@@ -22,7 +25,7 @@ public record SliceRequest(
         return offset < replica.reads().committedWatermarks().end(isolation) || step().hasNews();
     }
 
-    /** Its limit if it is the first partition with data in its response. */
+    /** The partition's size limit if it is the first one with data in the response. */
     int bytesWithin(PollLimits limits) {
         return Math.min(bytesMax, limits.bytesMax());
     }

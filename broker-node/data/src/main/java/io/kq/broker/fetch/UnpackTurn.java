@@ -7,22 +7,25 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves one subscription's drain to a thread that may decompress large batches. That takes up to a
- * second each, which would stall every connection of an event loop. A session is drained by the
- * thread that wakes it, so waking it from such a thread is enough. If another thread is draining it
- * just then, the subscription asks again.
+ * Moves a subscription to a thread that may decompress large batches. Such a batch takes up to a
+ * second, which would stall every connection of an event loop.
+ *
+ * <p>A session is drained by the thread that wakes it, so it is enough to wake it from a
+ * decompression thread. If another thread is draining it at that moment, the subscription repeats
+ * its request.
  */
 final class UnpackTurn {
 
     private final Executor threads;
     private final Runnable wake;
-    private volatile @Nullable Thread granted;
+    private volatile @Nullable Thread grantedThread;
     private volatile boolean waiting;
 
     /**
-     * A turn that has not been requested.
+     * Creates the hand-off for one subscription.
      *
-     * @param threads must not run a task on the submitting thread, which would keep the turn
+     * @param threads must not run a task on the submitting thread, which would then stay allowed to
+     *     decompress large batches
      */
     UnpackTurn(Executor threads, Runnable wake) {
         this.threads = threads;
@@ -30,7 +33,7 @@ final class UnpackTurn {
     }
 
     /**
-     * Queues for a turn.
+     * Queues a wake-up of the session on a decompression thread.
      *
      * @throws RejectedException OVERLOADED
      */
@@ -47,7 +50,7 @@ final class UnpackTurn {
     }
 
     private void grant() {
-        granted = Thread.currentThread();
+        grantedThread = Thread.currentThread();
         waiting = false;
         wake.run();
     }
@@ -58,6 +61,6 @@ final class UnpackTurn {
 
     /** Whether the calling thread may decompress large batches. */
     boolean isGranted() {
-        return Thread.currentThread().equals(granted);
+        return Thread.currentThread().equals(grantedThread);
     }
 }

@@ -14,7 +14,7 @@ class PlainCursorTest {
     private static final int MIB = 1 << 20;
 
     @Test
-    void dropsABatchWhenItsMemoryGoesBackToTheBudget() {
+    void dropsDecompressedBatchWhenItsReservationIsReleased() {
         RecordBatchBuilder builder = new RecordBatchBuilder(64);
         builder.append(1, null, new byte[2 * MIB]);
         ByteBuffer batch = builder.build(CompressionCodec.ZSTD);

@@ -25,7 +25,7 @@ class ReadThreadsTest {
     }
 
     @Test
-    void aReadCountsWhileItIsQueuedOrRunning() {
+    void readAgeIncludesQueueAndRunTime() {
         threads.execute(() -> observeAfter(20));
         observeAfter(5);
         queue.remove().run();
@@ -35,7 +35,7 @@ class ReadThreadsTest {
     }
 
     @Test
-    void servingTheStreamAfterwardsDoesNotCount() {
+    void readAgeExcludesServingTheStream() {
         threads.<Runnable>start(
                 done ->
                         () -> {
@@ -49,7 +49,7 @@ class ReadThreadsTest {
     }
 
     @Test
-    void aCancelledReadThatWakesNobodyEnds() {
+    void cancelledReadIsNoLongerTracked() {
         threads.<Runnable>start(done -> () -> {}, () -> {});
         queue.remove().run();
 
