@@ -33,7 +33,7 @@ public final class ClassicMembership {
 
     private static final int PROTOCOLS_MAX = 100;
 
-    /** The coordinator searches the whole group for each that is named by its instance id. */
+    /** Limited because the coordinator searches the whole group for each instance id. */
     private static final int LEAVING_MAX = 10_000;
 
     private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
@@ -45,9 +45,9 @@ public final class ClassicMembership {
     private final AtomicLong nextWarningNanos;
 
     /**
-     * A join, not yet validated.
+     * A JoinGroup request, not yet validated.
      *
-     * @param version of the JoinGroup API, which says which responses the client understands
+     * @param version the API version, which determines the responses that the client understands
      */
     public record Join(
             String groupId,

@@ -18,9 +18,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The {@link TopicPositions} of all shards.
+ * Reads and writes the groups' positions in a topic across all coordination shards, by calling each
+ * shard's coordinator.
  *
- * @param remote a shard on another node
+ * @param remote creates the client for a shard that another node coordinates
  */
 public record ClusterPositions(
         GroupRequests requests,
@@ -28,7 +29,7 @@ public record ClusterPositions(
         EventLoop timers)
         implements TopicPositions {
 
-    /** Never fails: without a shard's response the result is partial. */
+    /** Never fails. If a shard does not respond, the result is marked as partial. */
     @Override
     public CompletableFuture<KeptPositions> read(RequestContext context, UUID topicId) {
         List<CompletableFuture<KeptPositions>> parts = new ArrayList<>();
@@ -60,23 +61,24 @@ public record ClusterPositions(
                         Collectors.groupingBy(
                                 group -> requests.coordinators().shardOf(group.groupId())))
                 .forEach(
-                        (shard, own) ->
+                        (shard, groupsOfShard) ->
                                 writes.add(
                                         call(
                                                 context,
                                                 shard,
                                                 positions ->
-                                                        positions.write(context, topic, own))));
+                                                        positions.write(
+                                                                context, topic, groupsOfShard))));
         return CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new));
     }
 
     /**
-     * A shard of this node, for the requests of others.
+     * Returns a shard that this node coordinates, to serve another node's request.
      *
      * @throws RejectedException NOT_COORDINATOR
      */
     public TopicPositions local(int shard) {
-        return at(
+        return positionsOf(
                 requests.coordinators()
                         .local(shard)
                         .orElseThrow(
@@ -88,7 +90,7 @@ public record ClusterPositions(
                                                         + ".")));
     }
 
-    private TopicPositions at(CoordinatorLoop loop) {
+    private TopicPositions positionsOf(CoordinatorLoop loop) {
         return new ShardPositions(loop, requests.share().offsets(), timers);
     }
 
@@ -100,7 +102,7 @@ public record ClusterPositions(
                 .callAnywhere(
                         context,
                         shard,
-                        loop -> request.apply(at(loop)),
+                        loop -> request.apply(positionsOf(loop)),
                         (other, target) -> request.apply(remote.apply(target, shard)));
     }
 }

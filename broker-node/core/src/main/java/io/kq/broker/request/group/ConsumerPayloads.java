@@ -4,7 +4,7 @@ import io.kq.metadata.classic.ConsumerProtocol;
 import io.kq.metadata.group.OpaqueBytes;
 import java.util.List;
 
-/** What the members of a classic group of consumers are assigned. Pure. */
+/** Parses the assignments of classic groups that use the consumer protocol. */
 final class ConsumerPayloads {
 
     private ConsumerPayloads() {}

@@ -29,10 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Finds the coordinator of a group or transactional id and runs requests there. A gRPC request is
- * forwarded once if another node coordinates, and retried while the coordinator changes. Kafka
- * clients find the coordinator themselves, so their requests fail with NOT_COORDINATOR instead. Any
- * thread.
+ * Finds the coordinator of a group or transactional id, and runs requests there. An id hashes to a
+ * coordination shard, the counterpart of a partition of Kafka's offsets topic, and the shard's
+ * leader is the coordinator.
+ *
+ * <p>A gRPC request is forwarded once if another node is the coordinator, and is retried while the
+ * coordinator changes. Kafka clients find the coordinator themselves, so their requests fail with
+ * NOT_COORDINATOR instead. Any thread may call this class.
  */
 public final class Coordinators {
 
@@ -45,14 +48,14 @@ public final class Coordinators {
     private final boolean forwardingEnabled;
     private final Router router;
 
-    /** A request in the form that another node's coordinator accepts. */
+    /** Sends a request to the coordinator on another node. */
     @FunctionalInterface
     public interface Forwarded<A> {
         CompletableFuture<A> send(RemoteCoordinator remote, RemoteCoordinator.Target target);
     }
 
     /**
-     * The coordinators as one node sees them.
+     * Creates the coordinator routing of one node.
      *
      * @param published the metadata that the node shows to clients
      * @param timers runs the retries
@@ -89,7 +92,7 @@ public final class Coordinators {
         return brokerOf(shardOf(groupId));
     }
 
-    /** The same for a shard, without authorization. */
+    /** The broker that coordinates a shard. Unlike {@link #find}, it does not authorize. */
     public BrokerImage brokerOf(int shard) {
         Optional<Integer> id = local(shard).isPresent() ? Optional.of(nodeId) : leaderOf(shard);
         return id.flatMap(published.get()::broker)
@@ -103,7 +106,8 @@ public final class Coordinators {
     /**
      * The node to which a group's session must be forwarded.
      *
-     * @throws RejectedException NOT_COORDINATOR if it may not be forwarded, or has nowhere to go
+     * @throws RejectedException NOT_COORDINATOR if the request may not be forwarded, or the
+     *     coordinator or its address is unknown
      */
     public int forwardTarget(RequestContext context, String groupId) {
         int shard = shardOf(groupId);
@@ -112,12 +116,12 @@ public final class Coordinators {
                 .orElseThrow(() -> notCoordinator(shard));
     }
 
-    /** Metadata at least as new as this node's coordinators have. */
+    /** A metadata image that is at least as new as that of this node's coordinators. */
     public MetadataImage image() {
         return shards.image();
     }
 
-    /** Zero while this node does not know its cluster. */
+    /** The number of coordination shards; zero until this node has the cluster's metadata. */
     public int shardCount() {
         return published.get().cluster().coordinationShardCount();
     }
@@ -133,9 +137,10 @@ public final class Coordinators {
     }
 
     /**
-     * The shards that this node reports when a client asks every live broker on a listener for its
-     * own groups. The live broker with the lowest id also reports shards whose leader the client
-     * does not ask, so that their groups are never silently missing.
+     * The shards whose groups this node returns for ListGroups, which a client sends to every live
+     * broker on a listener. These are the shards that it coordinates. The live broker with the
+     * lowest id adds those whose leader the client does not ask, so that their groups are never
+     * silently missing.
      */
     public List<Integer> ownShards(String listener) {
         MetadataImage image = published.get();
@@ -183,41 +188,44 @@ public final class Coordinators {
             RequestContext context,
             String groupId,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
-            Forwarded<A> elsewhere) {
-        return call(context, shardOf(GroupLimits.groupId(groupId)), here, elsewhere);
+            Forwarded<A> forwarded) {
+        return call(context, shardOf(GroupLimits.groupId(groupId)), here, forwarded);
     }
 
-    /** Runs a request at the shard's coordinator. */
+    /** Runs a request at the shard's coordinator, or fails if it may not be forwarded there. */
     public <A> CompletableFuture<A> call(
             RequestContext context,
             int shard,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
-            Forwarded<A> elsewhere) {
+            Forwarded<A> forwarded) {
         return mayForward(context)
-                ? callAnywhere(context, shard, here, elsewhere)
-                : router.locally(new ShardRole(shard), routed(context, here, elsewhere));
+                ? callAnywhere(context, shard, here, forwarded)
+                : router.locally(new ShardRole(shard), routed(context, here, forwarded));
     }
 
-    /** The same for a request that the client cannot route itself, whatever its protocol. */
+    /**
+     * Runs a request at the shard's coordinator, and forwards it whatever the protocol. This is for
+     * requests that the client cannot route itself.
+     */
     public <A> CompletableFuture<A> callAnywhere(
             RequestContext context,
             int shard,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
-            Forwarded<A> elsewhere) {
+            Forwarded<A> forwarded) {
         return router.anywhere(
                 new ShardRole(shard),
-                routed(context, here, elsewhere),
+                routed(context, here, forwarded),
                 context.timeLeft(TIMEOUT_MAX));
     }
 
     private <A> Router.Call<CoordinatorLoop, A> routed(
             RequestContext context,
             Function<CoordinatorLoop, CompletableFuture<A>> here,
-            Forwarded<A> elsewhere) {
+            Forwarded<A> forwarded) {
         return new Router.Call<>(
                 here,
                 (leader, timeout) ->
-                        forward(elsewhere, new RemoteCoordinator.Target(leader, context, timeout)));
+                        forward(forwarded, new RemoteCoordinator.Target(leader, context, timeout)));
     }
 
     private <A> CompletableFuture<A> forward(
@@ -226,11 +234,11 @@ public final class Coordinators {
                 .exceptionallyCompose(
                         failure ->
                                 CompletableFuture.failedFuture(
-                                        namingNode(target.nodeId(), failure)));
+                                        withNodeId(target.nodeId(), failure)));
     }
 
-    /** The transport's own message does not say which node failed to respond. */
-    private static Throwable namingNode(int leader, Throwable failure) {
+    /** Adds the node's id to an UNREACHABLE error, because the transport's message lacks it. */
+    private static Throwable withNodeId(int leader, Throwable failure) {
         return Retries.rejection(failure)
                 .filter(error -> error.code() == ErrorCode.UNREACHABLE)
                 .<Throwable>map(
@@ -267,7 +275,7 @@ public final class Coordinators {
                 .orElse(error);
     }
 
-    /** The coordinator of one shard. */
+    /** Tells the {@link Router} which node coordinates one shard. */
     private final class ShardRole implements Role<CoordinatorLoop> {
 
         private final int shard;

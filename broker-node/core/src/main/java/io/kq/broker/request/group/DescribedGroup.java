@@ -45,11 +45,11 @@ public record DescribedGroup(
             Payloads payloads) {}
 
     /**
-     * A member's partitions, each list in order.
+     * A member's partitions. Each list is sorted.
      *
-     * @param assigned what it may consume
-     * @param revoking what it must give up
-     * @param target what it has once the group is stable
+     * @param assigned the partitions that it may consume
+     * @param revoking the partitions that it must revoke
+     * @param target its assignment once the group is stable
      */
     public record Partitions(
             List<NamedPartition> assigned,
@@ -69,7 +69,7 @@ public record DescribedGroup(
         public static final Payloads NONE = new Payloads(OpaqueBytes.EMPTY, OpaqueBytes.EMPTY);
     }
 
-    /** The description without the topics that {@code visible} rejects. Payloads stay whole. */
+    /** Returns the description with only the visible topics. Payloads are not filtered. */
     DescribedGroup showing(Predicate<String> visible) {
         return new DescribedGroup(
                 listing,

@@ -37,8 +37,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Describes, deletes and tidies groups of any type. A method may throw a {@link RejectedException}
- * instead of failing its future. Any thread.
+ * Describes and deletes groups of any type, deletes their offsets and removes static members. A
+ * method may throw a {@link RejectedException} instead of failing its future. Any thread may call
+ * it.
  */
 public final class GroupAdmin {
 
@@ -157,7 +158,8 @@ public final class GroupAdmin {
 
     /** The committed state of a group; fails with GROUP_NOT_FOUND. */
     static CompletableFuture<GroupImage> read(CoordinatorLoop coordinator, String groupId) {
-        // The lookup follows the read, so that a deposed coordinator cannot deny a new group.
+        // Look the group up after the read has completed, so that a deposed coordinator cannot
+        // report a new group as missing.
         return coordinator
                 .submit(ShardOperation.read(Function.<ShardImage>identity()))
                 .thenApply(image -> existing(image, groupId));

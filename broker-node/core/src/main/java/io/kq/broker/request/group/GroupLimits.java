@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Validates what clients say about groups. A violation is an INVALID_ARGUMENT whose metadata names
- * the {@link #FIELD}, by which a listener can choose a more specific error.
+ * Validates the fields of group requests. A violation is an INVALID_ARGUMENT error whose metadata
+ * names the {@link #FIELD}, so that a listener can choose a more specific error code.
  */
 public final class GroupLimits {
 
@@ -47,7 +47,7 @@ public final class GroupLimits {
         return new RejectedException(ErrorCode.INVALID_ARGUMENT, message).with(FIELD, field);
     }
 
-    /** A valid group id. */
+    /** Validates a group id and returns it. */
     public static String groupId(String id) {
         if (id.isEmpty()) {
             throw invalid(GROUP, "the group id must not be empty");
@@ -59,12 +59,12 @@ public final class GroupLimits {
         return text("member_id", id, MEMBER_ID_CHARS_MAX);
     }
 
-    /** A short text that fits on one line; may be empty. */
+    /** Validates a short single-line text, which may be empty, and returns it. */
     static String name(String field, String text) {
         return text(field, text, NAME_CHARS_MAX);
     }
 
-    /** A text that fits on one line; may be empty. */
+    /** Validates a single-line text, which may be empty, and returns it. */
     public static String text(String field, String text, int charsMax) {
         if (text.length() > charsMax) {
             throw invalid(
@@ -81,7 +81,10 @@ public final class GroupLimits {
         return text;
     }
 
-    /** Makes a text that is only ever displayed a valid {@link #name}. */
+    /**
+     * Truncates a text that is only displayed, and replaces its control characters, so that it is a
+     * valid {@link #name}.
+     */
     static String displayable(String text) {
         StringBuilder shown = new StringBuilder();
         for (int codePoint : text.codePoints().limit(NAME_CHARS_MAX).toArray()) {
@@ -105,7 +108,7 @@ public final class GroupLimits {
     }
 
     /**
-     * The topics of a subscription.
+     * Validates the topic names of a subscription.
      *
      * @throws RejectedException also INVALID_TOPIC_NAME
      */
@@ -124,8 +127,8 @@ public final class GroupLimits {
     }
 
     /**
-     * The same without the names that no topic can have. A Kafka client reports those when it gets
-     * their metadata, and takes a failed heartbeat for fatal.
+     * Like {@link #topicNames}, but drops invalid names instead of rejecting them. A Kafka client
+     * reports those when it fetches their metadata, and treats a failed heartbeat as fatal.
      */
     static Set<String> possibleTopicNames(Collection<String> names) {
         return topicNames(
@@ -136,7 +139,7 @@ public final class GroupLimits {
         return pattern(TOPIC_PATTERN, pattern).pattern();
     }
 
-    /** Compiles a regular expression of bounded cost. */
+    /** Compiles a regular expression, and rejects one that is too expensive to compile or match. */
     public static Pattern pattern(String field, String pattern) {
         if (pattern.length() > PATTERN_CHARS_MAX) {
             throw invalid(

@@ -18,8 +18,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Lists the groups that the caller may describe, in the order of their ids. As in Kafka, a caller
- * that may describe the cluster gets all. Any thread.
+ * Lists the groups that the caller may describe, sorted by id, by merging pages from the
+ * coordination shards. As in Kafka, a caller that may describe the cluster gets all groups. Any
+ * thread may call it.
  */
 public final class GroupLists {
 
@@ -89,9 +90,9 @@ public final class GroupLists {
                                 shard,
                                 loop -> read(loop, next),
                                 (remote, target) -> remote.list(target, shard, next));
-        // Only some of what is read may be visible.
+        // ACLs may hide many of the groups that are read, so read full pages.
         int readSize = context.isUnrestricted() ? query.size() : PAGE_SIZE_MAX;
-        return visible(
+        return collectVisible(
                 context,
                 next -> merge(selected, source, next),
                 new Query(query.after(), readSize, query.phases()),
@@ -109,7 +110,7 @@ public final class GroupLists {
                                 shard,
                                 loop -> read(loop, next),
                                 (remote, target) -> remote.list(target, shard, next));
-        return visible(
+        return collectVisible(
                         context,
                         next -> merge(shards, source, next),
                         new Query("", PAGE_SIZE_MAX, EnumSet.allOf(ConsumerGroup.State.class)),
@@ -118,8 +119,8 @@ public final class GroupLists {
                 .thenApply(Page::groups);
     }
 
-    /** Reads on until the page is full, so that its last id never names a hidden group. */
-    private static CompletableFuture<Page> visible(
+    /** Keeps reading until the page is full, so that its last id never reveals a hidden group. */
+    private static CompletableFuture<Page> collectVisible(
             RequestContext context,
             Function<Query, CompletableFuture<Page>> source,
             Query query,
@@ -137,7 +138,8 @@ public final class GroupLists {
                                                                     Resource.group(one.id())))
                                     .forEach(found::add);
                             return found.size() < size && page.more()
-                                    ? visible(context, source, query.following(page), size, found)
+                                    ? collectVisible(
+                                            context, source, query.following(page), size, found)
                                     : CompletableFuture.completedFuture(
                                             Page.first(size, found, page.more()));
                         });

@@ -19,7 +19,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Membership in consumer groups, over a stream (gRPC) or by heartbeats (KIP-848). Any thread. */
+/**
+ * Serves the members of consumer groups, whose coordinator computes the assignment. A gRPC member
+ * holds a stream ({@link StreamingMember}), and a Kafka member polls with heartbeats (KIP-848). Any
+ * thread may call it.
+ */
 public final class GroupMembership {
 
     private final Coordinators coordinators;
@@ -74,8 +78,9 @@ public final class GroupMembership {
     }
 
     /**
-     * The client whose ACLs limit what a member's pattern matches. Empty if none apply to the
-     * caller, and until all coordinators can store it: {@link #authorize} then needs the pattern.
+     * The client whose ACLs limit the topics that a member's pattern matches. It is empty if no
+     * ACLs apply to the caller, or if {@code metadata.version} is too low for coordinators to store
+     * it. The pattern must then be passed to {@link #authorize}.
      */
     public Optional<AclClient> patternClient(RequestContext context) {
         return coordinators.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_3
@@ -182,7 +187,10 @@ public final class GroupMembership {
         }
     }
 
-    /** The caller as its group shows it. The host has Kafka's form, {@code /10.0.0.7}. */
+    /**
+     * The caller's client id and host for group descriptions. The host has Kafka's form, {@code
+     * /10.0.0.7}.
+     */
     public static MemberHeartbeat.Client client(RequestContext context) {
         return new MemberHeartbeat.Client(
                 GroupLimits.displayable(context.caller().clientId()),

@@ -28,9 +28,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Commits, reads and deletes offsets. The methods whose names end in {@code Each} have an outcome
- * per partition and run only at the coordinator. The others succeed or fail as a whole, and may be
- * forwarded. Any method may throw a {@link RejectedException} instead of failing its future.
+ * Commits, fetches and deletes the offsets of consumer groups.
+ *
+ * <p>The methods whose names end in {@code Each} follow Kafka: they have an outcome per partition,
+ * and run only on the coordinator's node. {@link #commitIn} also has an outcome per partition. The
+ * others succeed or fail as a whole, and may be forwarded. Any method may throw a {@link
+ * RejectedException} instead of failing its future.
  */
 public final class GroupOffsets {
 
@@ -40,7 +43,7 @@ public final class GroupOffsets {
     private final PollingMembers polling;
 
     /**
-     * Who commits or reads.
+     * The group and member that commits or fetches offsets.
      *
      * @param epoch the generation or member epoch; negative for a caller that is not a member
      */
@@ -49,9 +52,9 @@ public final class GroupOffsets {
     /**
      * The outcome of a request whose partitions can fail separately.
      *
-     * @param error the coordinator's objection to the requester, which applies to all partitions
-     *     that are not in {@code rejected}
-     * @param offsets the committed offsets, for a read
+     * @param error the coordinator's error for the requester, which applies to all partitions that
+     *     are not in {@code rejected}
+     * @param offsets the committed offsets, for a fetch
      */
     public record Outcome(
             GroupError error,
@@ -92,7 +95,9 @@ public final class GroupOffsets {
         return reset(context, groupId, offsets, List.of(), validateOnly);
     }
 
-    /** The same as a compare-and-set. See {@link OffsetCondition}. */
+    /**
+     * Sets the offsets only if the group currently has {@code before}. See {@link OffsetCondition}.
+     */
     public CompletableFuture<Void> reset(
             RequestContext context,
             String groupId,
@@ -130,7 +135,7 @@ public final class GroupOffsets {
                                                 target, groupId, offsets, expected, validateOnly)));
     }
 
-    /** A client may send back the author that it has fetched. */
+    /** Drops the authors that a client supplies, since it may send back what it has fetched. */
     private static List<PartitionOffset> withTrustedAuthors(
             RequestContext context, List<PartitionOffset> offsets) {
         return context.isTrusted()
@@ -219,7 +224,7 @@ public final class GroupOffsets {
     }
 
     /**
-     * The same for a consumer that is about to resume.
+     * Fetches the committed offsets for a consumer that is about to resume.
      *
      * @param requireStable fails with UNSTABLE_OFFSET_COMMIT if one of the offsets is pending
      */
@@ -263,8 +268,8 @@ public final class GroupOffsets {
     }
 
     /**
-     * The same for a consumer that must not resume from an offset that a transaction is about to
-     * replace (KIP-447).
+     * Fetches offsets per partition for a consumer that must not resume from an offset that a
+     * transaction is about to replace (KIP-447).
      *
      * @param requireStable rejects partitions with pending offsets with UNSTABLE_OFFSET_COMMIT
      */
@@ -286,7 +291,9 @@ public final class GroupOffsets {
                         group -> {
                             GroupError error =
                                     group.ifConsumer()
-                                            .map(consumers -> checkReader(consumers, requester))
+                                            .map(
+                                                    consumers ->
+                                                            checkMemberEpoch(consumers, requester))
                                             .orElse(GroupError.NONE);
                             if (error != GroupError.NONE) {
                                 return new Outcome(error, denied, List.of());
@@ -299,7 +306,7 @@ public final class GroupOffsets {
                             }
                             Outcome outcome = new Outcome(error, denied, visible(context, offsets));
                             return requireStable
-                                    ? stable(context, outcome, group, wanted)
+                                    ? rejectPending(context, outcome, group, wanted)
                                     : outcome;
                         });
     }
@@ -308,14 +315,14 @@ public final class GroupOffsets {
             RequestContext context, GroupImage group, Optional<Set<NamedPartition>> wanted) {
         Outcome all = new Outcome(GroupError.NONE, Map.of(), select(group, wanted));
         Map<NamedPartition, RejectedException> pending =
-                stable(context, all, group, wanted).rejected();
+                rejectPending(context, all, group, wanted).rejected();
         if (!pending.isEmpty()) {
             throw pending.values().iterator().next();
         }
         return all.offsets();
     }
 
-    private Outcome stable(
+    private Outcome rejectPending(
             RequestContext context,
             Outcome all,
             GroupImage group,
@@ -349,9 +356,10 @@ public final class GroupOffsets {
     }
 
     /**
-     * A shard and the metadata are replicated separately, so a new coordinator can hold offsets of
-     * a topic that it has not heard of. A consumer that is told "no offset" resets its position,
-     * and skips or repeats records. If the topic is in fact deleted, its offsets are about to go.
+     * The error for offsets of a topic that is not in this node's metadata. A shard and the
+     * metadata are replicated separately, so a new coordinator can hold offsets of a topic that it
+     * does not know yet. A consumer that was told "no offset" would reset its position, and skip or
+     * repeat records. If the topic is in fact deleted, its offsets are deleted soon.
      */
     private static RejectedException unknownTopic(String groupId) {
         return new RejectedException(
@@ -362,7 +370,7 @@ public final class GroupOffsets {
     }
 
     /** An older epoch is valid: the coordinator advances epochs between a member's heartbeats. */
-    private static GroupError checkReader(ConsumerGroup group, Requester requester) {
+    private static GroupError checkMemberEpoch(ConsumerGroup group, Requester requester) {
         if (requester.epoch() < 0 || group.isEmpty()) {
             return GroupError.NONE;
         }

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/** Translates between topic names, which clients use, and topic ids, which groups store. */
+/**
+ * Translates between topic names, which clients use, and topic ids, which groups store. It also
+ * validates offsets before they are committed. Each lookup uses the current metadata image.
+ */
 public final class GroupPartitions {
 
     private final Supplier<MetadataImage> image;
@@ -60,7 +63,9 @@ public final class GroupPartitions {
                 .filter(leader -> leader >= 0);
     }
 
-    /** Older coordinators would pass a negative offset on to gRPC clients. */
+    /**
+     * Whether negative offsets may be stored. Older coordinators would pass them to gRPC clients.
+     */
     boolean storesNegativeOffsets() {
         return image.get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_3;
     }
@@ -91,7 +96,10 @@ public final class GroupPartitions {
         return new TopicIdPartition(topic.id(), named.partition());
     }
 
-    /** The same, and TOPIC_NOT_FOUND if the offset belongs to an earlier topic of that name. */
+    /**
+     * Resolves the offset's partition. Also throws TOPIC_NOT_FOUND if the offset belongs to an
+     * earlier topic of that name.
+     */
     TopicIdPartition resolve(PartitionOffset offset) {
         TopicIdPartition partition = resolve(offset.partition());
         if (offset.topicId().filter(id -> !id.equals(partition.topicId())).isPresent()) {
@@ -115,17 +123,17 @@ public final class GroupPartitions {
         return commitOfAnyOffset(partition, offset);
     }
 
-    /** The same for a Kafka client, whose offset may be negative. */
+    /** Validates the commit of a Kafka client, whose offset may be negative. */
     Commit commitOfAnyOffset(TopicIdPartition partition, PartitionOffset offset) {
         return new Commit(
                 offset.offset(),
                 Math.max(PartitionOffset.UNKNOWN, offset.leaderEpoch()),
                 GroupLimits.commitMetadata(offset.metadata()),
-                recorded(OffsetAuthor.CLIENT, partition));
+                authorToStore(OffsetAuthor.CLIENT, partition));
     }
 
-    /** Only mirrors ask for the author, so other topics do not pay for it. */
-    private OffsetAuthor recorded(OffsetAuthor author, TopicIdPartition partition) {
+    /** The author to store. Only mirrors need it, so other topics do not spend space on it. */
+    private OffsetAuthor authorToStore(OffsetAuthor author, TopicIdPartition partition) {
         MetadataImage now = image.get();
         return now.topic(partition.topicId()).flatMap(TopicImage::mirror).isPresent()
                 ? author.storedAt(now.cluster().metadataVersion())
@@ -140,12 +148,13 @@ public final class GroupPartitions {
                         commit.offset(),
                         commit.leaderEpoch(),
                         commit.metadata(),
-                        recorded(OffsetAuthor.MIRROR, partition))
+                        authorToStore(OffsetAuthor.MIRROR, partition))
                 : commit;
     }
 
     /**
-     * Also validates the leader epoch, which Kafka clients may choose freely.
+     * Like {@link #commit}, and also validates the leader epoch. Kafka clients are exempt from this
+     * check, because they may commit any epoch.
      *
      * @throws RejectedException also UNKNOWN_LEADER_EPOCH
      */
@@ -167,12 +176,12 @@ public final class GroupPartitions {
         return commit;
     }
 
-    /** In order, without the partitions of deleted topics. */
+    /** The names of the partitions, sorted, without those of deleted topics. */
     public List<NamedPartition> named(Collection<TopicIdPartition> partitions) {
         return partitions.stream().flatMap(one -> named(one).stream()).sorted().toList();
     }
 
-    /** In order, without the offsets of deleted topics. */
+    /** The offsets by topic name, sorted, without those of deleted topics. */
     List<PartitionOffset> named(Map<TopicIdPartition, CommittedOffset> offsets) {
         List<PartitionOffset> named = new ArrayList<>();
         offsets.forEach(

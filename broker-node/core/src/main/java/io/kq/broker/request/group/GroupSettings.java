@@ -7,14 +7,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * The node's settings for Kafka group members.
+ * The node's settings for Kafka group members. The functions return the current value on each call.
  *
  * @param classic the initial rebalance delay and the size limit of a classic group
- * @param sessionMillisMin the shortest session timeout that a classic member may ask for
- * @param sessionMillisMax the longest
- * @param consumersEnabled whether KIP-848 members are served at this moment
- * @param consumerTiming that of the KIP-848 members of a group at this moment
- * @param ofShareGroup the timing and size limit of a share group at this moment
+ * @param sessionMillisMin the shortest session timeout that a classic member may request
+ * @param sessionMillisMax the longest such timeout
+ * @param consumersEnabled whether KIP-848 members are served
+ * @param consumerTiming the timing of a group's KIP-848 members
+ * @param ofShareGroup the timing and size limit of a share group
  */
 public record GroupSettings(
         JoinRequest.Settings classic,

@@ -9,9 +9,9 @@ import java.util.concurrent.CompletableFuture;
 public interface LogStarts {
 
     /**
-     * Makes one attempt, with a short timeout.
+     * Makes one attempt, with a short timeout. The future may fail as a whole.
      *
-     * @return without the partitions that the node cannot answer for; may also fail as a whole
+     * @return the offsets, without the partitions that the node cannot serve
      */
     CompletableFuture<Map<NamedPartition, Long>> find(
             int leaderId, List<NamedPartition> partitions);

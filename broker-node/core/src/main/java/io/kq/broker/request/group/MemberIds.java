@@ -3,7 +3,10 @@ package io.kq.broker.request.group;
 import io.kq.runtime.RandomSource;
 import java.util.UUID;
 
-/** Generates member ids in Kafka's form: a name and a UUID (rule 1). Any thread. */
+/**
+ * Generates member ids in Kafka's form, a name and a UUID. The UUID ensures that an id is never
+ * reused (group rule 1). Thread-safe.
+ */
 final class MemberIds {
 
     private static final String DEFAULT_NAME = "consumer";

@@ -15,9 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Translates the negative offsets that Kafka's clients commit, for callers that know only real ones
- * (ADR 90). {@link CommittedOffset#EARLIEST} becomes the partition's log start offset, and any
- * other is left out. Any thread; never blocks.
+ * Translates the negative offsets that Kafka clients can commit, for callers that accept only real
+ * offsets (ADR 90). {@link CommittedOffset#EARLIEST} becomes the partition's log start offset, and
+ * any other negative offset is omitted. Any thread may call it, and it never blocks.
  */
 final class NegativeOffsets {
 
@@ -34,17 +34,17 @@ final class NegativeOffsets {
         this.timers = timers;
     }
 
-    /** The stream, with the offsets of its assignments translated. */
+    /** Wraps a member's stream so that the offsets in its assignments are translated. */
     MemberStream translating(MemberStream stream) {
         return new TranslatingStream(stream, this::logStarts, timers);
     }
 
-    /** For a consumer. Fails with NOT_READY if a leader does not answer. */
+    /** Translates offsets for a consumer. Fails with NOT_READY if a leader does not respond. */
     CompletableFuture<List<PartitionOffset>> toResumeFrom(List<PartitionOffset> offsets) {
         return translate(offsets, true);
     }
 
-    /** For a description, which has offset 0 if a leader does not answer. */
+    /** Translates offsets for a description, which shows 0 if a leader does not respond. */
     CompletableFuture<List<PartitionOffset>> toShow(List<PartitionOffset> offsets) {
         return translate(offsets, false);
     }
@@ -89,7 +89,7 @@ final class NegativeOffsets {
                         + " is unknown, because its leader is not available.");
     }
 
-    /** Without the partitions whose leader does not answer. Never fails. */
+    /** Looks up log start offsets, and omits those whose leader does not respond. Never fails. */
     CompletableFuture<Map<TopicIdPartition, Long>> logStarts(Collection<TopicIdPartition> wanted) {
         Map<Integer, List<TopicIdPartition>> byLeader = new HashMap<>();
         for (TopicIdPartition partition : wanted) {
@@ -106,14 +106,16 @@ final class NegativeOffsets {
                 (leader, led) -> {
                     for (int from = 0; from < led.size(); from += LOOKUP_PARTITIONS_MAX) {
                         int to = Math.min(led.size(), from + LOOKUP_PARTITIONS_MAX);
-                        lookups.add(ask(leader, led.subList(from, to)).thenAccept(starts::putAll));
+                        lookups.add(
+                                lookUpAtLeader(leader, led.subList(from, to))
+                                        .thenAccept(starts::putAll));
                     }
                 });
         return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
                 .handle((done, failure) -> starts);
     }
 
-    private CompletableFuture<Map<TopicIdPartition, Long>> ask(
+    private CompletableFuture<Map<TopicIdPartition, Long>> lookUpAtLeader(
             int leader, List<TopicIdPartition> led) {
         return leaders.find(leader, partitions.named(led))
                 .thenApply(

@@ -23,8 +23,8 @@ final class OffsetBatch {
     private final GroupPartitions partitions;
 
     /**
-     * If not, {@link CommittedOffset#EARLIEST} is stored as the log start offset, and any other
-     * negative offset removes the committed one.
+     * Whether negative offsets are stored as they are. If not, {@link CommittedOffset#EARLIEST} is
+     * stored as the log start offset, and any other negative offset deletes the committed one.
      */
     private final boolean storesNegative;
 
@@ -58,7 +58,7 @@ final class OffsetBatch {
             return CompletableFuture.completedFuture(
                     new GroupOffsets.Outcome(GroupError.NONE, rejected, List.of()));
         }
-        return takeOutUnstorable()
+        return resolveNegativeOffsets()
                 .thenCompose(cleared -> commitAndClear(coordinator, requester, cleared))
                 .thenApply(this::outcome);
     }
@@ -84,7 +84,7 @@ final class OffsetBatch {
 
     /** Passes the offsets to a transaction, unless all are rejected. */
     CompletableFuture<GroupOffsets.Outcome> commit(GroupOffsets.InTransaction transaction) {
-        return takeOutUnstorable()
+        return resolveNegativeOffsets()
                 .thenCompose(
                         cleared -> {
                             cleared.forEach(
@@ -104,8 +104,11 @@ final class OffsetBatch {
                 .thenApply(this::outcome);
     }
 
-    /** Leaves only offsets that may be stored. Completes with the partitions to be cleared. */
-    private CompletableFuture<Set<TopicIdPartition>> takeOutUnstorable() {
+    /**
+     * Replaces or removes the negative offsets, if they may not be stored. Completes with the
+     * partitions whose committed offset must be deleted.
+     */
+    private CompletableFuture<Set<TopicIdPartition>> resolveNegativeOffsets() {
         if (storesNegative) {
             return CompletableFuture.completedFuture(Set.of());
         }

@@ -12,8 +12,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets and metadata that a group must have for a commit to apply. It also holds if the group
- * has the commit's own, so that a retry succeeds.
+ * The precondition of a compare-and-set commit: the offsets and metadata that the group must have.
+ * It is also met if the group already has the new offsets, so that a retry succeeds.
  */
 final class OffsetCondition {
 
@@ -47,11 +47,14 @@ final class OffsetCondition {
             Map<TopicIdPartition, CommittedOffset> stored,
             Map<TopicIdPartition, PartitionOffset> wanted) {
         return wanted.entrySet().stream()
-                .allMatch(one -> is(stored.get(one.getKey()), one.getValue()));
+                .allMatch(one -> matches(stored.get(one.getKey()), one.getValue()));
     }
 
-    /** Readers see a stored EARLIEST as the log start offset, and other negative ones as none. */
-    private static boolean is(@Nullable CommittedOffset stored, PartitionOffset wanted) {
+    /**
+     * A client sees a stored EARLIEST as the log start offset, and other negative offsets as
+     * absent.
+     */
+    private static boolean matches(@Nullable CommittedOffset stored, PartitionOffset wanted) {
         if (stored == null || !stored.isPosition()) {
             return wanted.offset() == PartitionOffset.UNKNOWN;
         }

@@ -22,7 +22,10 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
-/** Removals of offsets that, as in Kafka, do not need an empty group. Pure. */
+/**
+ * Coordinator operations that delete offsets and, as in Kafka, do not require an empty group. They
+ * are pure functions of the shard's image.
+ */
 final class OffsetRemovals {
 
     private OffsetRemovals() {}
@@ -86,7 +89,7 @@ final class OffsetRemovals {
         };
     }
 
-    /** Tests a topic by name and id. */
+    /** Returns a test of whether a member subscribes to a topic, given its name and id. */
     private static BiPredicate<String, UUID> subscriptions(Group group) {
         return group.accept(
                 new Group.Visitor<>() {

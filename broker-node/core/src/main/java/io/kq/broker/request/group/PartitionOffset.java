@@ -47,7 +47,7 @@ public record PartitionOffset(
                 partition, topicId, offset, leaderEpoch, metadata, committedAtMillis);
     }
 
-    /** The same at another offset, whose leader epoch is unknown. */
+    /** Returns a copy with another offset, whose leader epoch is unknown. */
     PartitionOffset at(long other) {
         return new PartitionOffset(
                 partition, topicId, other, UNKNOWN, metadata, committedAtMillis, author);

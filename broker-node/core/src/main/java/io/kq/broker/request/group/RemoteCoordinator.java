@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 public interface RemoteCoordinator {
 
     /**
-     * One attempt.
+     * The destination and timeout of one attempt.
      *
-     * @param context of the client's request, for its trace headers
+     * @param context the client's request, which supplies the trace headers
      */
     record Target(int nodeId, RequestContext context, Duration timeout) {}
 

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The {@link TopicPositions} of one shard, at its coordinator. */
+/** Reads and writes the groups' positions in a topic for one shard that this node coordinates. */
 record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop timers)
         implements TopicPositions {
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
@@ -45,14 +45,14 @@ record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop 
         for (GroupImage group : image.groups().values()) {
             group.ifShare()
                     .ifPresentOrElse(
-                            share -> parts.add(queue(share, topicId, timeout)),
-                            () -> consumers.add(committed(group, topicId)));
+                            share -> parts.add(sharePositions(share, topicId, timeout)),
+                            () -> consumers.add(committedOffsets(group, topicId)));
         }
         parts.add(completedFuture(KeptPositions.of(consumers, false)));
         return ClusterPositions.merged(parts);
     }
 
-    private static GroupPositions committed(GroupImage group, UUID topicId) {
+    private static GroupPositions committedOffsets(GroupImage group, UUID topicId) {
         Map<Integer, GroupPositions.Offset> offsets = new HashMap<>();
         group.offsets()
                 .forEach(
@@ -67,7 +67,7 @@ record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop 
         return new GroupPositions(group.group().id(), offsets, Map.of());
     }
 
-    private CompletableFuture<KeptPositions> queue(
+    private CompletableFuture<KeptPositions> sharePositions(
             ShareGroup group, UUID topicId, Duration timeout) {
         Map<TopicIdPartition, ShareStart> starts =
                 group.starts()
@@ -87,8 +87,8 @@ record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop 
                             (id, at) ->
                                     at.ifPresent(known -> positions.put(id.partition(), known)));
                     boolean partial = positions.size() < starts.size();
-                    // Without its leader's answer, a partition repeats its jobs rather than skip
-                    // any.
+                    // If a leader does not respond, start at 0: repeating records is safer than
+                    // skipping them.
                     starts.keySet()
                             .forEach(
                                     id ->

@@ -42,13 +42,14 @@ public final class ShareGroupMembership {
     }
 
     /**
-     * Joins, leaves, changes the subscription or keeps the session alive.
+     * Applies a heartbeat, which joins, leaves, changes the subscription or keeps the session
+     * alive.
      *
      * @param memberId may be empty in a join, which then gets one
      * @param epoch from the last response, {@link ShareHeartbeat#JOIN} or {@link
      *     ShareHeartbeat#LEAVE}
      * @param rackId empty if it has not changed
-     * @param topicNames the same; required in a join
+     * @param topicNames empty if they have not changed; required in a join
      * @return see {@link ShareGroupCoordinator#heartbeat}
      */
     public CompletableFuture<ShareHeartbeatReply> heartbeat(
@@ -97,13 +98,13 @@ public final class ShareGroupMembership {
                 .thenApply(group -> described(context, group));
     }
 
-    /** Fails with GROUP_NOT_FOUND. */
+    /** The ids of the group's members. Fails with GROUP_NOT_FOUND. */
     public CompletableFuture<Set<String>> memberIds(RequestContext internal, String groupId) {
         return router.call(internal, groupId, coordinator -> coordinator.read(groupId))
                 .thenApply(group -> group.members().keySet());
     }
 
-    /** The starts of all its partitions; none if it is no share group. */
+    /** Where the group starts in each of its partitions; empty if there is no such share group. */
     public CompletableFuture<Map<TopicIdPartition, ShareStart>> starts(
             RequestContext internal, String groupId) {
         return router.callAnywhere(internal, groupId, coordinator -> coordinator.read(groupId))
@@ -119,7 +120,9 @@ public final class ShareGroupMembership {
         return none;
     }
 
-    /** The topics that the group consumes or has offsets of; none if it is no share group. */
+    /**
+     * The topics that the group consumes or has offsets of; empty if there is no such share group.
+     */
     public CompletableFuture<Set<String>> topics(RequestContext internal, String groupId) {
         return router.call(internal, groupId, coordinator -> coordinator.read(groupId))
                 .<Set<String>>thenApply(group -> group.topics().keySet())

@@ -34,7 +34,7 @@ public final class ShareGroupOffsets {
     private final ShareGroupRouter router;
     private final GroupPartitions partitions;
 
-    /** Until the node's partitions are served, no leader responds. */
+    /** Returns no positions until {@link #useProgress} has connected the partition leaders. */
     private volatile ShareProgress progress =
             (groupId, starts) -> CompletableFuture.completedFuture(Map.of());
 
@@ -60,8 +60,8 @@ public final class ShareGroupOffsets {
     }
 
     /**
-     * The same, but a group that does not exist has no offsets. Nor has a partition that has never
-     * had a record, unless its offset was reset.
+     * Like {@link #describe}, but a group that does not exist has no offsets. Neither does a
+     * partition that has never had a record, unless its offset was reset.
      */
     public CompletableFuture<List<ShareOffset>> describeEach(
             RequestContext context, String groupId, Optional<Set<NamedPartition>> wanted) {
@@ -146,9 +146,10 @@ public final class ShareGroupOffsets {
     }
 
     /**
-     * Makes the group's waiting records due, and completes with about how many they were.
+     * Ends the backoffs of the group's records, so that they can be delivered now. Completes with
+     * their approximate number.
      *
-     * @param atLeaders does that for the group's partitions
+     * @param atLeaders ends the backoffs at the leaders of the group's partitions
      */
     public CompletableFuture<Long> endBackoffs(
             RequestContext context,
@@ -256,7 +257,10 @@ public final class ShareGroupOffsets {
                 () -> router.call(context, groupId, coordinator -> coordinator.reset(reset)));
     }
 
-    /** The same for positions that the group has reached in a copy of the partitions' records. */
+    /**
+     * Like {@link #reset}, with positions that the group has reached in a copy of the partitions'
+     * records.
+     */
     public CompletableFuture<Void> resume(
             RequestContext context, String groupId, Map<NamedPartition, SharePosition> positions) {
         TopicChecks topics =
@@ -269,7 +273,10 @@ public final class ShareGroupOffsets {
                 () -> router.call(context, groupId, coordinator -> coordinator.reset(reset)));
     }
 
-    /** The same for the valid partitions. Completes with the errors of the others. */
+    /**
+     * Like {@link #reset}, but applies the valid partitions and completes with the errors of the
+     * others.
+     */
     public CompletableFuture<Map<NamedPartition, RejectedException>> resetEach(
             RequestContext context, String groupId, Map<NamedPartition, Long> offsets) {
         TopicChecks topics =
@@ -314,7 +321,7 @@ public final class ShareGroupOffsets {
         reset.starts().put(partition, ShareStart.of(position, leaderEpoch));
     }
 
-    /** Makes a group without members forget topics, all or none. */
+    /** Deletes the offsets of these topics, all or none, from a group without members. */
     public CompletableFuture<Void> delete(
             RequestContext context, String groupId, Set<String> topicNames) {
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.DELETE_OFFSETS, groupId);
@@ -331,8 +338,8 @@ public final class ShareGroupOffsets {
     }
 
     /**
-     * The same for the valid topics. Completes with the errors of the others, and of those without
-     * offsets.
+     * Like {@link #delete}, but applies the valid topics. Completes with the errors of the others,
+     * and of topics without offsets.
      */
     public CompletableFuture<Map<String, RejectedException>> deleteEach(
             RequestContext context, String groupId, Set<String> topicNames) {

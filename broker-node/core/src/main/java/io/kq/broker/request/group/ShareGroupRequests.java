@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * The operations on share groups, apart from their records. {@link GroupAdmin} and {@link
- * GroupLists} delete and list them like other groups.
+ * The operations on share groups, apart from fetching and acknowledging records. {@link GroupAdmin}
+ * and {@link GroupLists} delete and list them like other groups.
  *
- * @param local this node's coordinator of a group, for requests that another node has authorized.
- *     It throws NOT_COORDINATOR if there is none.
+ * @param local returns a group's coordinator on this node, for requests that another node has
+ *     authorized. It throws NOT_COORDINATOR if there is none.
  */
 public record ShareGroupRequests(
         ShareGroupMembership membership,

@@ -21,7 +21,7 @@ record ShareGroupRouter(Coordinators coordinators) {
                 (remote, target) -> request.apply(remote.shareGroups(target)));
     }
 
-    /** The same for the node's own work, which is forwarded even if clients' requests are not. */
+    /** Runs the node's own request, which is forwarded even if clients' requests are not. */
     <A> CompletableFuture<A> callAnywhere(
             RequestContext context,
             String groupId,

@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks partition leaders how far a share group is. Not authorized. Any thread; never blocks. */
+/**
+ * Asks partition leaders for a share group's progress. It does not authorize. Any thread may call
+ * it, and it never blocks.
+ */
 @FunctionalInterface
 public interface ShareProgress {
     /**
@@ -19,14 +22,18 @@ public interface ShareProgress {
     record Position(long startOffset, int leaderEpoch, long lag) {}
 
     /**
-     * A partition without state of the given epoch is at the given start.
+     * Finds the group's position in each partition. A partition that has no state for the state
+     * epoch in {@code starts} is at that start.
      *
-     * @return without the partitions whose leader did not respond
+     * @return the positions, without the partitions whose leader did not respond
      */
     CompletableFuture<Map<TopicIdPartition, Position>> find(
             String groupId, Map<TopicIdPartition, ShareStart> starts);
 
-    /** The same with the finished records after each start offset, if the leaders can tell them. */
+    /**
+     * Like {@link #find}, and adds the finished records after each start offset if the leaders can
+     * report them.
+     */
     default CompletableFuture<Map<TopicIdPartition, SharePosition>> positions(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return find(groupId, starts)

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Tells partition leaders where a share group begins. Not authorized. Any thread; never blocks. */
+/**
+ * Tells partition leaders where a share group starts. It does not authorize. Any thread may call
+ * it, and it never blocks.
+ */
 @FunctionalInterface
 public interface ShareStarts {
     /**

@@ -24,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member that holds a stream to a coordinator on this node. The node that the client connected
- * to authorizes it with {@link GroupMembership#authorize}. Call {@link #disconnected} on any
- * thread, and the rest on the stream's.
+ * The session of one gRPC group member, which holds a stream to a coordinator on this node. It
+ * validates the member's messages and passes them to the coordinator. The node that the client
+ * connected to authorizes the member with {@link GroupMembership#authorize}.
+ *
+ * <p>Any thread may call {@link #disconnected}. Call the other methods on the stream's thread.
  */
 public final class StreamingMember {
 
@@ -44,7 +46,7 @@ public final class StreamingMember {
     private @Nullable Membership membership;
 
     /**
-     * What a member says about itself, not yet validated.
+     * A member's request to join, not yet validated.
      *
      * @param memberId empty for a new member
      * @param uuid chosen by a new member, so that a retried join creates no second one
@@ -161,7 +163,10 @@ public final class StreamingMember {
         return current;
     }
 
-    /** The member has stopped consuming what this assignment version revoked. */
+    /**
+     * Reports that the member has stopped consuming the partitions that this assignment version
+     * revoked.
+     */
     public void release(int version) {
         Membership member = joined();
         coordinator.heard(stream);
@@ -174,13 +179,16 @@ public final class StreamingMember {
                         .whenComplete(
                                 (done, failure) -> {
                                     if (failure != null) {
-                                        endAfterLostRelease(failure);
+                                        endAfterFailedRevocation(failure);
                                     }
                                 });
     }
 
-    /** A member sends a release only once. On a new stream it is told again what to release. */
-    private void endAfterLostRelease(Throwable failure) {
+    /**
+     * Ends the stream, because a member acknowledges a revocation only once. On its next stream it
+     * receives the revocation again.
+     */
+    private void endAfterFailedRevocation(Throwable failure) {
         Bugs.reportIfBug("Failed to revoke a member's partitions", failure);
         stream.fenced(
                 Retries.rejection(failure)
@@ -191,7 +199,11 @@ public final class StreamingMember {
         coordinator.broken(stream);
     }
 
-    /** Commits the offsets of partitions that the member owns (rule 11). Never fails. */
+    /**
+     * Commits offsets. A partition that the member does not own is rejected, so that a previous
+     * owner cannot overwrite the new owner's offset (group rule 11). The future never fails: errors
+     * are in its result.
+     */
     public CompletableFuture<Committed> commit(int memberEpoch, List<PartitionOffset> offsets) {
         Membership member = joined();
         Map<TopicIdPartition, Commit> commits = new HashMap<>();

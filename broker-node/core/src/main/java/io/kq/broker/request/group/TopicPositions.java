@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** The positions of groups in a topic that is deleted or restored. Not authorized; never blocks. */
+/**
+ * Reads the groups' positions in a topic that is being deleted, and writes them back when it is
+ * restored. It does not authorize, and never blocks.
+ */
 public interface TopicPositions {
     CompletableFuture<KeptPositions> read(RequestContext context, UUID topicId);
 

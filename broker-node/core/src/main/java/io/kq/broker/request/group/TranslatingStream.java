@@ -29,8 +29,10 @@ final class TranslatingStream implements MemberStream {
             logStarts;
     private final EventLoop timers;
 
-    /** Counts the coordinator's assignments; only the last may still be sent. Guarded by this. */
-    private long latest;
+    /**
+     * The number of the latest assignment, the only one that may still be sent. Guarded by this.
+     */
+    private long latestNumber;
 
     TranslatingStream(
             MemberStream stream,
@@ -47,11 +49,11 @@ final class TranslatingStream implements MemberStream {
             GroupMember member,
             Map<TopicIdPartition, CommittedOffset> committed,
             Set<TopicIdPartition> pending) {
-        latest++;
+        latestNumber++;
         if (committed.values().stream().allMatch(offset -> offset.offset() >= 0)) {
             stream.assignment(member, committed, pending);
         } else {
-            new Translation(latest, member, committed, pending).lookUp();
+            new Translation(latestNumber, member, committed, pending).lookUp();
         }
     }
 
@@ -91,7 +93,7 @@ final class TranslatingStream implements MemberStream {
 
         void lookUp() {
             synchronized (TranslatingStream.this) {
-                if (number == latest && (!sent || stream.isOpen())) {
+                if (number == latestNumber && (!sent || stream.isOpen())) {
                     var unused = logStarts.apply(Set.copyOf(unknown)).thenAccept(this::onFound);
                 }
             }
@@ -99,7 +101,7 @@ final class TranslatingStream implements MemberStream {
 
         private void onFound(Map<TopicIdPartition, Long> starts) {
             synchronized (TranslatingStream.this) {
-                if (number != latest) {
+                if (number != latestNumber) {
                     return;
                 }
                 starts.forEach(
@@ -137,7 +139,7 @@ final class TranslatingStream implements MemberStream {
     @Override
     public void fenced(RejectedException why) {
         synchronized (this) {
-            latest++;
+            latestNumber++;
         }
         stream.fenced(why);
     }

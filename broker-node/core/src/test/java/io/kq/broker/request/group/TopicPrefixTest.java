@@ -48,7 +48,7 @@ class TopicPrefixTest {
 
     /** Whatever an expression matches begins with what rights are asked for. */
     @Test
-    void nothingMatchesThatBeginsOtherwise() {
+    void everyMatchStartsWithThePrefix() {
         String[] parts = {"a", "b", "\\.", ".", "*", "?", "+", "(a)", "[b]", "|", "^", "{0}"};
         String[] topics = {"", "a", "b", "ab", "ba", "aa", "a.b", "b.a", "abab", "."};
         int[] at = new int[4];
