@@ -18,8 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The active controller, on this node or another. While there is none, or it changes, a call is
- * retried until its deadline, so it must be idempotent. Any thread; never blocks.
+ * Routes calls to the active controller, on this node or another. While there is no controller, or
+ * it changes, a call is retried until its deadline, so every call must be idempotent. Any thread
+ * may call this class, and it never blocks.
  */
 public final class ActiveController implements Role<MetadataQuorum> {
 
@@ -53,8 +54,8 @@ public final class ActiveController implements Role<MetadataQuorum> {
     <A> CompletableFuture<A> forClient(
             RequestContext context, Duration timeoutMax, Call<MetadataQuorum, A> call) {
         Duration timeout = context.timeLeft(timeoutMax);
-        // Kafka clients send most admin requests to any broker and rely on it to forward them.
-        // Nor can this node's own work follow NOT_CONTROLLER.
+        // Kafka clients send most admin requests to any broker and rely on it to forward them. This
+        // node's internal requests cannot follow NOT_CONTROLLER either.
         return context.origin().protocol() != RequestOrigin.Protocol.GRPC
                 ? within(timeout, call)
                 : forClient(context.isForwarded(), timeout, call);
@@ -70,7 +71,7 @@ public final class ActiveController implements Role<MetadataQuorum> {
         return forwardEnabled && !forwarded ? within(timeout, call) : router.locally(this, call);
     }
 
-    /** Runs a call wherever the controller is. */
+    /** Runs a call at the active controller, and forwards it if that is another node. */
     public <A> CompletableFuture<A> within(Duration timeout, Call<MetadataQuorum, A> call) {
         return router.anywhere(this, call, timeout);
     }

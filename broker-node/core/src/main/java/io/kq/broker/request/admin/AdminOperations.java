@@ -23,9 +23,9 @@ public record AdminOperations(
         Scans scans) {
 
     /**
-     * What the operations need from their node.
+     * The parts of the node that the operations depend on.
      *
-     * @param timers ends waits and retries
+     * @param timers runs timeouts and retries
      */
     public record Host(
             int nodeId,

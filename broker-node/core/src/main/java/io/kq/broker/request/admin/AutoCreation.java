@@ -25,8 +25,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Creates missing topics with the cluster's defaults, for clients that ask for it when they look a
- * topic up. Concurrent lookups on this node share one creation. Any thread; never blocks.
+ * Implements {@code auto.create.topics.enable}: creates missing topics with the cluster's defaults,
+ * for clients that request this when they look a topic up. Concurrent lookups on this node share
+ * one creation. Any thread may call it, and it never blocks.
  */
 final class AutoCreation {
 
@@ -92,7 +93,8 @@ final class AutoCreation {
     }
 
     /**
-     * Creates the offsets topic, whatever the settings and the caller's right to create topics are.
+     * Creates the offsets topic, regardless of the settings and of the caller's permission to
+     * create topics.
      *
      * @return the error, by the topic's name
      */
@@ -181,7 +183,8 @@ final class AutoCreation {
                         .reply()
                         .get(position)
                         .error()
-                        // Clients do not expect this error from a lookup, and retry the other.
+                        // Clients do not expect QUOTA_EXCEEDED from a lookup, but they retry
+                        // NO_LEADER.
                         .map(
                                 error ->
                                         error.code() == ErrorCode.QUOTA_EXCEEDED

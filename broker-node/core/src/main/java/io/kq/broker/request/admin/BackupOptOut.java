@@ -19,11 +19,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Turning the backup off deletes its objects, so the leaders must first confirm that they have the
- * records. A forwarded change is checked again, with the controller's image. Any thread; never
- * blocks.
+ * Guards config changes that turn the backup off. That deletes the backup's objects, so the
+ * partition leaders must first confirm that they have the records. A forwarded change is checked
+ * again, with the controller's image. Any thread may call it, and it never blocks.
  *
- * @param ends finds the high watermarks
+ * @param ends looks up the partitions' high watermarks
  */
 record BackupOptOut(MetadataSource metadata, TopicCatalog catalog, LeaderOffsets ends) {
 
@@ -41,7 +41,7 @@ record BackupOptOut(MetadataSource metadata, TopicCatalog catalog, LeaderOffsets
                 .thenCompose(topic -> check(context, List.of(topic), metadata.image()));
     }
 
-    /** The same for settings of all brokers. */
+    /** Like {@link #checkTopic}, for a change of broker settings, which affects every topic. */
     CompletableFuture<Void> checkCluster(RequestContext context, Map<String, String> settings) {
         MetadataImage image = metadata.image();
         return Boolean.parseBoolean(settings.getOrDefault(TierMode.BACKUP_SETTING, "true"))
@@ -67,12 +67,12 @@ record BackupOptOut(MetadataSource metadata, TopicCatalog catalog, LeaderOffsets
                                                     found.getOrDefault(copy.getKey(), -1L)
                                                             >= copy.getValue());
                             if (!unconfirmed.isEmpty()) {
-                                throw onlyCopy(context, unconfirmed.keySet(), image);
+                                throw onlyCopyError(context, unconfirmed.keySet(), image);
                             }
                         });
     }
 
-    private static RejectedException onlyCopy(
+    private static RejectedException onlyCopyError(
             RequestContext context, Collection<TopicIdPartition> partitions, MetadataImage image) {
         List<TopicImage> topics =
                 partitions.stream().flatMap(id -> image.topic(id.topicId()).stream()).toList();

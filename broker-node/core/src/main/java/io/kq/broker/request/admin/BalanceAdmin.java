@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /** Describes and controls the balancer on the active controller. Any thread; never blocks. */
 public final class BalanceAdmin {
 
-    /** As the controller, of whichever version, names one in a sentence. */
+    /** Matches a partition's name in the status text of a controller of any version. */
     private static final Pattern PARTITION = Pattern.compile("([\\w.-]{1,249})-\\d+\\b");
 
     private final MetadataChanges changes;
@@ -31,7 +31,9 @@ public final class BalanceAdmin {
         this.balancer = balancer;
     }
 
-    /** The state and up to {@code movesMax} moves; with 0, no plan is made. */
+    /**
+     * Returns the balancer's state and up to {@code movesMax} moves. With 0, it computes no plan.
+     */
     public CompletableFuture<BalanceStatus> describe(RequestContext context, int movesMax) {
         context.require(Operation.DESCRIBE_CLUSTER);
         if (movesMax < 0 || movesMax > BalanceStatus.MOVES_MAX) {
@@ -57,7 +59,10 @@ public final class BalanceAdmin {
                                         topic -> context.mayDescribe(Resource.topic(topic))));
     }
 
-    /** The moves of other topics are only counted, and their partitions are not named. */
+    /**
+     * Hides topics that are not visible: their moves are only counted, and their partitions are not
+     * named.
+     */
     static BalanceStatus showing(BalanceStatus status, Predicate<String> visible) {
         return new BalanceStatus(
                 status.state(),

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Runs the items of a request with limited concurrency, and keeps their results in order. */
+/** Helpers that run the items of an admin request in batches, and keep the results in order. */
 public final class Batches {
 
     private Batches() {}
@@ -38,10 +38,10 @@ public final class Batches {
     }
 
     /**
-     * Runs the items that pass a check as one batch.
+     * Checks each item, and runs those that pass as one batch.
      *
-     * @param check an item's error; empty if it may run
-     * @return an outcome for every item
+     * @param check returns an item's error, or empty if it may run
+     * @return an outcome for every item, in order
      */
     public static <T, R> CompletableFuture<List<Outcome<R>>> checked(
             List<T> items,

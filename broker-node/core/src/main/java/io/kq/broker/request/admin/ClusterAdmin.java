@@ -59,7 +59,7 @@ public final class ClusterAdmin {
                 quorum -> image -> true);
     }
 
-    /** The voters as this node knows them. Like the brokers' ids, they need no permission. */
+    /** The ids of the voters that this node knows. Like broker ids, they need no permission. */
     public Set<Integer> voterIds() {
         return host.quorum().describe().voters().stream()
                 .map(QuorumDescription.Voter::id)
@@ -100,7 +100,7 @@ public final class ClusterAdmin {
 
     private CompletableFuture<MetadataUpgrade> upgrade(MetadataQuorum voter, boolean validateOnly) {
         MetadataImage image = voter.image();
-        return readers(image)
+        return supportedVersions(image)
                 .thenCompose(
                         readers ->
                                 (validateOnly
@@ -120,8 +120,11 @@ public final class ClusterAdmin {
                         });
     }
 
-    /** By node id. A node that does not respond is missing, which blocks the upgrade. */
-    private CompletableFuture<Map<Integer, Reader>> readers(MetadataImage image) {
+    /**
+     * Asks each node for the highest {@code metadata.version} that it can read. A node that does
+     * not respond is missing from the result, which blocks the upgrade.
+     */
+    private CompletableFuture<Map<Integer, Reader>> supportedVersions(MetadataImage image) {
         Map<Integer, Reader> readers = new ConcurrentSkipListMap<>();
         List<CompletableFuture<Void>> calls = new ArrayList<>();
         for (int id : image.brokers().keySet()) {

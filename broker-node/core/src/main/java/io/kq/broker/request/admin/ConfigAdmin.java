@@ -52,7 +52,7 @@ import java.util.stream.Stream;
  */
 public final class ConfigAdmin {
 
-    /** Shorter than a client's timeout, so that it learns which broker does not respond. */
+    /** Shorter than a client's timeout, so that the client learns which broker does not respond. */
     private static final Duration BROKER_TIMEOUT = Duration.ofSeconds(3);
 
     private final int nodeId;
@@ -89,8 +89,9 @@ public final class ConfigAdmin {
     }
 
     /**
-     * Names what stores a group's holds on its topics before its delay changes. Afterwards nothing
-     * else may show that it has scheduled jobs.
+     * Sets the function that stores a share group's retention holds on its topics. It runs before
+     * the group's delivery delay changes, because afterwards nothing else may show that the group
+     * has scheduled records.
      */
     public void useHoldRecorder(Function<String, CompletableFuture<Void>> recorder) {
         holdRecorder = recorder;
@@ -173,7 +174,7 @@ public final class ConfigAdmin {
                         failure ->
                                 failedFuture(
                                         Retries.rejection(failure)
-                                                        .filter(ConfigAdmin::isSilence)
+                                                        .filter(ConfigAdmin::isUnresponsive)
                                                         .isPresent()
                                                 ? new RejectedException(
                                                         ErrorCode.DEADLINE_EXCEEDED,
@@ -181,13 +182,13 @@ public final class ConfigAdmin {
                                                 : failure));
     }
 
-    private static boolean isSilence(RejectedException error) {
+    private static boolean isUnresponsive(RejectedException error) {
         return error.code() == ErrorCode.DEADLINE_EXCEEDED || error.code() == ErrorCode.UNREACHABLE;
     }
 
     /**
-     * The edits that leave exactly {@code values} set, whatever was set before. They need no read,
-     * so the replacement is atomic.
+     * Returns the edits that set {@code values} and delete every other config. They do not depend
+     * on the current configs, so the replacement is atomic.
      */
     public static List<ConfigEdit> replacement(ConfigResource.Type type, List<ConfigEdit> values) {
         Set<String> named = values.stream().map(ConfigEdit::name).collect(Collectors.toSet());
@@ -222,7 +223,7 @@ public final class ConfigAdmin {
                 new Change(
                         Operation.ALTER_CONFIGS,
                         List.of(resource.aclResource()),
-                        () -> resource.type() + " " + resource.name() + " " + audited(edits),
+                        () -> resource.type() + " " + resource.name() + " " + redacted(edits),
                         validateOnly),
                 () ->
                         switch (resource.type()) {
@@ -250,8 +251,11 @@ public final class ConfigAdmin {
                         });
     }
 
-    /** Hides secrets, and the values of unknown configs, which may be secrets of Kafka's. */
-    private static List<ConfigEdit> audited(List<ConfigEdit> edits) {
+    /**
+     * Redacts the edits for the audit log. It hides secrets, and the values of unknown configs,
+     * which may be Kafka's secrets.
+     */
+    private static List<ConfigEdit> redacted(List<ConfigEdit> edits) {
         Set<String> settings =
                 KeyCatalog.ALL.stream()
                         .filter(key -> !key.isSecret())
@@ -336,10 +340,10 @@ public final class ConfigAdmin {
                                 .toList(),
                         name -> brokerList(name, brokerId));
         requested.forEach(LiveChange::check);
-        requireConsistent(requested);
+        requireOrderedDefaultLags(requested);
         TieringKeys.requireStore(requested, settings.now());
         if (!forAll) {
-            // Tools write back what they described.
+            // Tools write back the configs that they described, so ignore an unchanged value.
             requested.remove(
                     MinIsr.KEY, Optional.of(resolver.defaultMinIsr(metadata.image()).value()));
         }
@@ -354,7 +358,9 @@ public final class ConfigAdmin {
                 .thenApply(applied -> new Applied<>(warnings, applied.version()));
     }
 
-    /** The stored value of the one setting that is a list, else this node's static one. */
+    /**
+     * The current value of the only list setting: the dynamic one, or else this node's static one.
+     */
     private String brokerList(String name, int brokerId) {
         ConfigKey<?> key = TopicDefaultKeys.of(TopicConfig.CLEANUP_POLICY).orElseThrow();
         if (!name.equals(key.name())) {
@@ -367,8 +373,8 @@ public final class ConfigAdmin {
         return stored.of(brokerId).getOrDefault(name, ofAll);
     }
 
-    /** Checks valid changes against this node's other defaults. */
-    private void requireConsistent(Map<String, Optional<String>> changes) {
+    /** Checks a changed default compaction lag against the other one, as this node has it. */
+    private void requireOrderedDefaultLags(Map<String, Optional<String>> changes) {
         Map<TopicConfig, String> after = TopicDefaultKeys.values(settings.now());
         Map<TopicConfig, String> started = TopicDefaultKeys.values(settings.started());
         boolean changed = false;
@@ -393,7 +399,7 @@ public final class ConfigAdmin {
             List<ConfigEdit> edits,
             boolean validateOnly) {
         MetadataImage image = metadata.image();
-        // The controller checks this too, but one of version 0.1.0 would not name the cause.
+        // The controller checks this too, but a 0.1.0 controller would not name the cause.
         GroupConfigDecisions.requireSupported(image);
         Map<String, Optional<String>> values = scalarValues(edits);
         Map<String, Optional<String>> forwarded = DeadLetterAccess.takeAuthor(context, values);
@@ -431,7 +437,7 @@ public final class ConfigAdmin {
                 .thenApply(applied -> new Applied<>(List.of(), applied.version()));
     }
 
-    /** The same as {@link #values} for a resource that has no lists. */
+    /** Like {@link #values}, for a resource that has no list configs. */
     private static Map<String, Optional<String>> scalarValues(List<ConfigEdit> edits) {
         return values(
                 edits,
@@ -455,7 +461,7 @@ public final class ConfigAdmin {
         return values;
     }
 
-    /** The value in effect, which may be the cluster's default. */
+    /** The current value of a topic's list config, which may be the cluster's default. */
     private static String topicList(String name, List<ConfigEntry> configs) {
         if (!TopicConfig.require(name).type().equals("list")) {
             throw notAList(name);

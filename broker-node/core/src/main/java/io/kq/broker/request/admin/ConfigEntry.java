@@ -6,8 +6,9 @@ import java.util.List;
 /**
  * One config of a topic, group or broker.
  *
- * @param value in effect; empty if there is none. The first synonym can have it in another unit.
- * @param readOnly it cannot be changed while the node runs
+ * @param value the value in effect; empty if there is none. The first synonym may have it in
+ *     another unit.
+ * @param readOnly whether it cannot be changed while the node runs
  * @param synonyms every value that is set for it, in order of precedence; never empty
  */
 public record ConfigEntry(
@@ -23,7 +24,7 @@ public record ConfigEntry(
         this(name, synonyms.get(0).value(), readOnly, documentation, synonyms);
     }
 
-    /** Whether it is a secret. Its values are then empty, also if it is set. */
+    /** Whether the config is a secret. Its values are then empty, even if it is set. */
     public boolean isSensitive() {
         return SecurityKeys.isSecret(name);
     }

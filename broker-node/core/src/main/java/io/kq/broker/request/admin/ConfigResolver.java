@@ -57,7 +57,8 @@ final class ConfigResolver {
             List<Synonym> synonyms = new ArrayList<>(inherited.synonyms());
             String override = overrides.get(config.key());
             if (override != null) {
-                // Tools that reconcile a topic's own configs would delete the brokers' record.
+                // The brokers maintain the retention holders. Report them as a default, or tools
+                // that reconcile a topic's overrides would delete them.
                 Source source =
                         config == TopicConfig.SHARE_RETENTION_HOLDERS
                                 ? Source.DEFAULT
@@ -84,7 +85,8 @@ final class ConfigResolver {
     }
 
     /**
-     * From the metadata alone: this node's static value applies only while it is the controller.
+     * Resolves {@code min.insync.replicas} from the metadata alone, because this node's static
+     * value applies only while it is the controller.
      */
     private static ConfigEntry minIsr(MetadataImage image, int replicationFactor) {
         BrokerConfigsImage stored = image.brokerConfigs();
@@ -100,7 +102,10 @@ final class ConfigResolver {
                 MinIsr.KEY, false, TopicDefaultKeys.MIN_INSYNC_REPLICAS.doc(), synonyms);
     }
 
-    /** The cluster's {@code min.insync.replicas}, or that of a topic with the default replicas. */
+    /**
+     * The cluster's {@code min.insync.replicas}, or else the value for a topic with the default
+     * replication factor.
+     */
     ConfigEntry defaultMinIsr(MetadataImage image) {
         TopicDefaults defaults =
                 new TopicDefaults(1, settings.now().get(NodeKeys.DEFAULT_REPLICATION_FACTOR));
@@ -146,7 +151,7 @@ final class ConfigResolver {
                                                         key, text -> key.isSecret() ? "" : text)));
     }
 
-    /** A setting, with the static settings in other units that stand in for it. */
+    /** Resolves a setting. Its synonyms include its static fallbacks in other units. */
     private ConfigEntry ofSetting(ConfigKey<?> key, UnaryOperator<String> format) {
         List<Synonym> synonyms = synonyms(key, format);
         String value = synonyms.get(0).value();
@@ -164,7 +169,7 @@ final class ConfigResolver {
                 key.name(), value, !KeyCatalog.LIVE.contains(key), key.doc(), synonyms);
     }
 
-    /** Every setting that can be set for all brokers at once, given those that are. */
+    /** Every setting that can be set for all brokers at once, given the cluster-wide overrides. */
     static List<ConfigEntry> ofAllBrokers(Map<String, String> overrides) {
         return sorted(KeyCatalog.LIVE.stream().map(key -> ofAllBrokers(key, overrides)));
     }

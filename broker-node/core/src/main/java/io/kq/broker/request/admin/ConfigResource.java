@@ -3,7 +3,7 @@ package io.kq.broker.request.admin;
 import io.kq.broker.request.Resource;
 
 /**
- * What has configs.
+ * A topic, group or broker whose configs are described or changed.
  *
  * @param name a topic's name, a group's id or a broker's id; empty for the defaults of all brokers
  */
@@ -16,7 +16,7 @@ public record ConfigResource(Type type, String name) {
         GROUP
     }
 
-    /** What ACLs on these configs name. */
+    /** The resource whose ACLs protect these configs. */
     Resource aclResource() {
         return switch (type) {
             case TOPIC -> Resource.topic(name);

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What a node can forward to the active controller for a client. A request id makes a repeated
- * attempt return the first attempt's result.
+ * A client's request that a node can forward to the active controller. The request id makes a retry
+ * return the result of the first attempt.
  *
  * <p>A new metadata operation uses {@link Submit}. The topic changes have their own records because
  * their released responses carry no metadata version, or more than the operation's reply.

@@ -6,8 +6,9 @@ import java.util.List;
 /**
  * The result of creating one topic.
  *
- * @param topic as it would be, without leaders, if it was only validated or is already deleted
- * @param created false: it existed, or was only validated
+ * @param topic the topic. If it was only validated or is already deleted, this is the planned
+ *     topic, without leaders.
+ * @param created false if it existed already, or was only validated
  */
 public record CreatedTopic(TopicImage topic, boolean created, List<String> warnings) {
     public CreatedTopic {

@@ -23,8 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Nodes copy dead letters with their own identity, so whoever directs them must be allowed to do
- * the same. Any thread; never blocks.
+ * Authorizes changes to a share group's dead-letter configs. Nodes copy dead letters under their
+ * own identity, so the client that configures this needs the same permissions itself: to write to
+ * the dead-letter topic and, if records are copied, to read the group's topics. Any thread may call
+ * it, and it never blocks.
  */
 public final class DeadLetterAccess {
     private final MetadataSource metadata;
@@ -38,7 +40,7 @@ public final class DeadLetterAccess {
         this.metadata = metadata;
     }
 
-    /** Sets the lookup of a share group's topics, which exists later than this. */
+    /** Sets the lookup of a share group's topics, which is created after this object. */
     public void useSources(Function<String, CompletableFuture<Set<String>>> lookup) {
         sources = lookup;
     }
@@ -46,8 +48,8 @@ public final class DeadLetterAccess {
     /**
      * Authorizes the change of a group's configs to {@code configs}.
      *
-     * @return the change of its {@link DeadLetterAuthor}, which covers the topics that the group
-     *     gains later
+     * @return the config change that records the caller as {@link DeadLetterAuthor}, which covers
+     *     the topics that the group gains later
      */
     CompletableFuture<Map<String, Optional<String>>> authorize(
             RequestContext context,
@@ -87,7 +89,7 @@ public final class DeadLetterAccess {
                         });
     }
 
-    /** Removes and returns what {@link #authorize} has added on a node that forwards the change. */
+    /** Removes and returns the author that {@link #authorize} added on the forwarding node. */
     static Map<String, Optional<String>> takeAuthor(
             RequestContext context, Map<String, Optional<String>> changes) {
         return context.isTrusted() && changes.containsKey(DeadLetterAuthor.KEY)

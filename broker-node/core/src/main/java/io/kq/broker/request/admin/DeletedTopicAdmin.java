@@ -45,12 +45,12 @@ public final class DeletedTopicAdmin {
         kept.use(positions);
     }
 
-    /** Checks that the caller may bring a topic's records back under a name. */
+    /** Checks that the caller may restore a topic's records under {@code newName}. */
     public void authorizeRestore(RequestContext context, String name, String newName) {
         access.require(context, name, newName, metadata.image());
     }
 
-    /** Returns the new topic's id. */
+    /** Restores a deleted topic, and returns the new topic's id. */
     public CompletableFuture<UUID> restore(
             RequestContext context, UUID requestId, RestoreTopic operation) {
         authorizeRestore(context, operation.name(), operation.newName());
@@ -84,7 +84,7 @@ public final class DeletedTopicAdmin {
                 id -> image -> image.topic(id).isPresent());
     }
 
-    /** Returns how many deleted topics were purged. */
+    /** Purges the matching deleted topics, and returns their number. */
     public CompletableFuture<Integer> purge(
             RequestContext context, UUID requestId, PurgeTopic operation) {
         Resource topic = Resource.topic(operation.name());

@@ -48,9 +48,9 @@ public final class ImageWaits implements AutoCloseable {
     }
 
     /**
-     * Completes with true when the subscribers that were added before this one, such as the live
-     * settings, have seen a metadata version, or with false after the timeout. The image has the
-     * version earlier.
+     * Completes with true when the earlier metadata subscribers, such as the live settings, have
+     * processed the image with this index, or with false after the timeout. The image itself
+     * becomes visible before that.
      */
     CompletableFuture<Boolean> untilDelivered(long version, Duration timeout) {
         return until(image -> deliveredIndex >= version, timeout);

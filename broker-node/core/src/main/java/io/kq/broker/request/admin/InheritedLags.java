@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks a topic's compaction lag against the other one, if that is a broker setting. The
- * controller does not know those, and checks only a topic that sets both. Pure.
+ * Checks that a topic's minimum compaction lag does not exceed its maximum, if the topic overrides
+ * one and inherits the other from a broker setting. The controller does not know those settings, so
+ * it checks only topics that override both. The methods are pure functions.
  */
 final class InheritedLags {
 
@@ -22,7 +23,9 @@ final class InheritedLags {
 
     private InheritedLags() {}
 
-    /** The error of a change to a topic with these overrides. A change of no lag has none. */
+    /**
+     * Validates changes to a topic with the overrides {@code before}. Empty if they change no lag.
+     */
     static Optional<RejectedException> problem(
             Map<String, String> before, Map<String, Optional<String>> changes, Settings settings) {
         if (!changes.containsKey(MIN.key()) && !changes.containsKey(MAX.key())) {
@@ -33,7 +36,7 @@ final class InheritedLags {
         return problem(after, settings);
     }
 
-    /** The error of a topic with these overrides, which may have units. */
+    /** Validates a topic's overrides, whose values may have units. Empty if they are valid. */
     static Optional<RejectedException> problem(Map<String, String> overrides, Settings settings) {
         boolean setsMin = overrides.containsKey(MIN.key());
         if (setsMin == overrides.containsKey(MAX.key())) {

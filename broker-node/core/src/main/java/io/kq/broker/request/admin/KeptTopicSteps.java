@@ -30,8 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries the groups' positions through a topic's deletion and restore. It runs at the active
- * controller, so they never travel in a client's request. Any thread; never blocks.
+ * Deletes and restores topics that remain in the object store after their deletion. A deletion
+ * saves the groups' positions in the topic, and a restore writes them back. Both run at the active
+ * controller, so the positions never travel in a client's request. Any thread may call it, and it
+ * never blocks.
  */
 final class KeptTopicSteps {
     private static final Logger LOG = LoggerFactory.getLogger(KeptTopicSteps.class);
@@ -53,7 +55,7 @@ final class KeptTopicSteps {
         positions.complete(groups);
     }
 
-    /** A coordinator or leader that does not respond only delays the deletion. */
+    /** Deletes a topic. A coordinator or leader that does not respond only delays the deletion. */
     CompletableFuture<UUID> delete(
             MetadataQuorum voter, RequestContext context, UUID requestId, DeleteTopic deletion) {
         MetadataImage image = voter.image();
@@ -64,7 +66,7 @@ final class KeptTopicSteps {
                 || KeptTopicDecisions.keepTime(topic, keepDeleted, image).isZero()) {
             return voter.submit(Optional.of(requestId), deletion);
         }
-        RequestContext own =
+        RequestContext internal =
                 context.asInternal("topic deletion")
                         .withTimeout(context.timeLeft(READ_TIMEOUT.multipliedBy(2)).dividedBy(2));
         List<TopicIdPartition> partitions =
@@ -72,7 +74,7 @@ final class KeptTopicSteps {
                         .mapToObj(index -> new TopicIdPartition(topic.id(), index))
                         .toList();
         return positions
-                .thenCompose(groups -> groups.read(own, topic.id()))
+                .thenCompose(groups -> groups.read(internal, topic.id()))
                 .thenCombine(
                         ends.of(partitions, image),
                         (read, logEnds) ->
@@ -85,7 +87,7 @@ final class KeptTopicSteps {
                         });
     }
 
-    /** Kafka's response has no room for a warning. */
+    /** Logs what a restore would lack, because Kafka's response has no field for a warning. */
     private static void logLosses(UUID id, MetadataImage image) {
         KeptTopic kept = image.tiers().kept().topics().get(id);
         if (kept != null) {
@@ -107,7 +109,7 @@ final class KeptTopicSteps {
                 .thenCompose(
                         keptId -> {
                             KeptTopics all = voter.image().tiers().kept();
-                            // For a request that has succeeded before, both operations repeat its
+                            // If this request has already succeeded, both operations repeat its
                             // reply.
                             KeptTopic kept = all.topics().get(keptId);
                             UUID newId = newIds.get();
@@ -133,10 +135,10 @@ final class KeptTopicSteps {
 
     private CompletableFuture<Void> write(
             RequestContext context, RestoredTopic topic, List<GroupPositions> groups) {
-        RequestContext own =
+        RequestContext internal =
                 context.asInternal("topic restore")
                         .withTimeout(context.timeLeft(MetadataChanges.TIMEOUT));
-        return positions.thenCompose(shards -> shards.write(own, topic, groups));
+        return positions.thenCompose(shards -> shards.write(internal, topic, groups));
     }
 
     private static List<GroupPositions> groupsOf(KeptTopic topic, KeptTopics all) {

@@ -4,11 +4,11 @@ import io.kq.protocol.tier.KeptTopic;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells an operator what a deleted topic comes back without. Pure. */
+/** Builds the warnings about what a deleted topic would lack if it were restored. */
 public final class KeptTopicWarnings {
     private KeptTopicWarnings() {}
 
-    /** Whole sentences. */
+    /** Returns the warnings as complete sentences. */
     public static List<String> of(KeptTopic topic) {
         KeptTopic.Details details = topic.details();
         String subject = "Topic '" + topic.name() + "' ";

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the leaders upload a topic's newest records before its deletion, so that a restore has them.
- * A failing object store only delays the deletion. Any thread; never blocks.
+ * Makes the leaders upload a topic's newest records before its deletion, so that a restore includes
+ * them. A failing object store only delays the deletion. Any thread may call it, and it never
+ * blocks.
  *
  * @param keepDeleted {@code remote.deleted.topic.retention}
  */
@@ -24,7 +25,7 @@ record LastUploads(MetadataSource metadata, RemoteBrokers brokers, Optional<Dura
     private static final Logger LOG = LoggerFactory.getLogger(LastUploads.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Never fails. */
+    /** Completes when the uploads have ended or timed out. Never fails. */
     CompletableFuture<Void> before(DeleteTopic deletion, RequestContext context) {
         MetadataImage image = metadata.image();
         TopicImage topic = image.topic(deletion.name()).orElse(null);

@@ -14,20 +14,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/** Asks the leaders for the starts, or the ends, of partitions. Any thread; never blocks. */
+/**
+ * Looks up one offset of each partition at its leader. {@link Leaders} determines whether that is
+ * the start or the end offset. Any thread may call it, and it never blocks.
+ */
 public record LeaderOffsets(Leaders leaders) {
 
     private static final int PARTITIONS_PER_REQUEST = 1_000;
 
-    /** One request to one leader. */
+    /** Sends one request to one leader. */
     @FunctionalInterface
     public interface Leaders {
-        /** Leaves out the partitions that the broker does not lead. */
+        /** Returns the offsets, without the partitions that the broker does not lead. */
         CompletableFuture<Map<NamedPartition, Long>> find(
                 int leaderId, List<NamedPartition> partitions);
     }
 
-    /** Leaves out the partitions whose leaders do not respond. */
+    /** Returns the offsets, without the partitions whose leader does not respond. */
     public CompletableFuture<Map<TopicIdPartition, Long>> of(
             List<TopicIdPartition> partitions, MetadataImage image) {
         Map<NamedPartition, TopicIdPartition> ids = new HashMap<>();
@@ -45,9 +48,9 @@ public record LeaderOffsets(Leaders leaders) {
                 byLeader.computeIfAbsent(leader, any -> new ArrayList<>()).add(name);
             }
         }
-        Map<TopicIdPartition, Long> ends = new ConcurrentHashMap<>();
+        Map<TopicIdPartition, Long> offsets = new ConcurrentHashMap<>();
         BiConsumer<NamedPartition, Long> collect =
-                (name, end) -> ends.put(Objects.requireNonNull(ids.get(name)), end);
+                (name, end) -> offsets.put(Objects.requireNonNull(ids.get(name)), end);
         List<CompletableFuture<Void>> replies = new ArrayList<>();
         for (Map.Entry<Integer, List<NamedPartition>> led : byLeader.entrySet()) {
             List<NamedPartition> names = led.getValue();
@@ -55,15 +58,15 @@ public record LeaderOffsets(Leaders leaders) {
                 int to = Math.min(names.size(), from + PARTITIONS_PER_REQUEST);
                 replies.add(
                         leaders.find(led.getKey(), names.subList(from, to))
-                                .exceptionally(LeaderOffsets::none)
+                                .exceptionally(LeaderOffsets::emptyOnFailure)
                                 .thenAccept(found -> found.forEach(collect)));
             }
         }
         return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> ends);
+                .thenApply(done -> offsets);
     }
 
-    private static Map<NamedPartition, Long> none(Throwable failure) {
+    private static Map<NamedPartition, Long> emptyOnFailure(Throwable failure) {
         Bugs.reportIfBug("Failed to read offsets for a backup", failure);
         return Map.of();
     }

@@ -20,9 +20,9 @@ public interface LocalReplicas {
     /**
      * One data directory.
      *
-     * @param online false: it has failed, and the other values are not known
-     * @param totalBytes of its file system
-     * @param freeBytes of its file system
+     * @param online false if it has failed, in which case the other values are unknown
+     * @param totalBytes the size of its file system
+     * @param freeBytes the free space of its file system
      * @param replicaBytes the size of each open log
      */
     record LogDirectory(

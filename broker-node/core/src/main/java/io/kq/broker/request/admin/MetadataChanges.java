@@ -14,9 +14,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Applies a change exactly once at the active controller and completes when this node's image
- * includes it, so that a client reads its own writes. The caller authorizes and audits. Any thread;
- * never blocks.
+ * Submits metadata changes to the active controller. A request id makes a change apply exactly
+ * once, however often it is retried. The result then waits briefly until this node's image includes
+ * the change, so that a client reads its own writes.
+ *
+ * <p>The caller authorizes and audits. Any thread may call this class, and it never blocks.
  */
 public final class MetadataChanges {
 
@@ -65,7 +67,7 @@ public final class MetadataChanges {
                 applied -> image -> image.index() >= applied.version());
     }
 
-    /** Waits until the settings of this node follow a change, which its image already includes. */
+    /** Waits until this node's live settings reflect a change that its image already includes. */
     <R> CompletableFuture<Applied<R>> inEffect(Applied<R> applied) {
         return waits.untilDelivered(applied.version(), CATCH_UP_TIMEOUT)
                 .thenApply(delivered -> applied);

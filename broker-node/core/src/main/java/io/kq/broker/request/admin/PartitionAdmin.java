@@ -38,7 +38,7 @@ public final class PartitionAdmin {
         this.changes = changes;
     }
 
-    /** Holds the elections that {@link ElectLeaders} describes. */
+    /** Runs the leader elections that {@link ElectLeaders} describes. */
     public CompletableFuture<Applied<List<ElectionResult>>> elect(
             RequestContext context, UUID requestId, ElectLeaders operation) {
         context.require(Operation.ALTER_CLUSTER);
@@ -63,10 +63,11 @@ public final class PartitionAdmin {
     }
 
     /**
-     * Starts or cancels each reassignment separately, with {@link ReplicaStandIns}.
+     * Starts or cancels each reassignment separately. {@link ReplicaStandIns} replaces
+     * controller-only nodes in the targets.
      *
-     * @param keepReplicationFactor rejects a target with another number of replicas
-     * @return an outcome for each, in order
+     * @param keepReplicationFactor whether to reject a target with another number of replicas
+     * @return an outcome for each reassignment, in order
      */
     public CompletableFuture<List<Outcome<TopicPartition>>> reassignEach(
             RequestContext context,
@@ -88,7 +89,7 @@ public final class PartitionAdmin {
                 Outcome::auditResults);
     }
 
-    /** For the assignments of one request of a Kafka client. */
+    /** Creates the replacer of controller-only nodes for one request of a Kafka client. */
     public ReplicaStandIns standIns() {
         return new ReplicaStandIns(metadata.image());
     }
@@ -159,7 +160,8 @@ public final class PartitionAdmin {
                         outcome -> {
                             Optional<RejectedException> error = outcome.error();
                             if (batch.size() > 1
-                                    && error.filter(PartitionAdmin::isAboutAnItem).isPresent()) {
+                                    && error.filter(PartitionAdmin::isPerPartitionError)
+                                            .isPresent()) {
                                 return Batches.inSequence(
                                         batch,
                                         (batch.size() + 1) / 2,
@@ -170,7 +172,7 @@ public final class PartitionAdmin {
                         });
     }
 
-    private static boolean isAboutAnItem(RejectedException error) {
+    private static boolean isPerPartitionError(RejectedException error) {
         return error.definite()
                 && !error.code().isRetriable()
                 && error.code() != ErrorCode.DEADLINE_EXCEEDED;

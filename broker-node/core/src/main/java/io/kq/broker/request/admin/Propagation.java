@@ -38,8 +38,8 @@ public final class Propagation {
     /**
      * Waits until all live brokers have the metadata that this node has.
      *
-     * @param topics those with new partitions
-     * @return whether all confirmed it in time; never fails
+     * @param topics the topics with new partitions, whose leaders must also be serving
+     * @return whether all brokers confirmed it in time; never fails
      */
     public CompletableFuture<Boolean> await(RequestContext context, List<String> topics) {
         MetadataImage image = host.metadata().image();

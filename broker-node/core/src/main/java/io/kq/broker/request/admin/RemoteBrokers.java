@@ -8,8 +8,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What administration asks of one particular broker. Futures fail only with {@link
- * io.kq.protocol.RejectedException}. Any thread; never blocks.
+ * The admin calls to a specific broker. Futures fail only with {@link
+ * io.kq.protocol.RejectedException}. Any thread may call it, and it never blocks.
  */
 public interface RemoteBrokers {
 
@@ -24,6 +24,6 @@ public interface RemoteBrokers {
     CompletableFuture<Boolean> awaitMetadata(
             int brokerId, long version, List<String> topics, Duration timeout);
 
-    /** Has the broker upload the topic's partitions that it leads. */
+    /** Makes the broker upload the topic's partitions that it leads to the object store. */
     CompletableFuture<?> flushTopic(int brokerId, UUID topicId, Duration timeout);
 }

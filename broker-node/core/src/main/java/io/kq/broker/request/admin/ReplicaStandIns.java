@@ -11,8 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Replaces controller-only nodes in the replica assignments of one request. Kafka clients cannot
- * tell them from brokers (ADR 79), so tools pick them as replicas. One thread.
+ * Replaces controller-only nodes in the replica assignments of one request with brokers, called
+ * stand-ins. Kafka clients cannot tell those nodes from brokers (ADR 79), so tools pick them as
+ * replicas. Not thread-safe.
  */
 public final class ReplicaStandIns {
 
@@ -31,10 +32,10 @@ public final class ReplicaStandIns {
     }
 
     /**
-     * The replicas with a broker for each controller-only node. A node that finds none stays, and
-     * the controller rejects the assignment.
+     * Returns the replicas with a broker in place of each controller-only node. If no broker is
+     * left, the node stays, and the controller rejects the assignment.
      *
-     * @param current the partition's replicas, which are preferred so that a repetition moves
+     * @param current the partition's replicas, which are preferred so that a repeated request moves
      *     nothing
      */
     List<Integer> replace(List<Integer> replicas, List<Integer> current) {

@@ -15,10 +15,12 @@ import io.kq.protocol.acl.ResourceType;
 import java.util.Optional;
 
 /**
- * Who may bring a topic's records back under a name, by an undelete or from a restore point. ACLs
- * apply to names, so today's rights on a name do not prove a right to its former topics. Pure.
+ * Authorizes restoring a topic's records under a name, by an undelete or from a restore point. ACLs
+ * apply to names, so today's permissions on a name do not prove a right to earlier topics of that
+ * name.
  *
- * @param restricted whether it needs Alter on the cluster; empty: in clusters created with that
+ * @param restricted whether a restore needs Alter on the cluster. If empty, it does in clusters
+ *     that were created with that default.
  * @param opensUnlistedTopics whether everyone may read a topic that no ACL applies to
  */
 record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) {
@@ -31,7 +33,7 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
     }
 
     /**
-     * Returns if the caller may.
+     * Checks that the caller may restore the topic {@code name} as {@code newName}.
      *
      * @throws RejectedException PERMISSION_DENIED, FAILED_PRECONDITION
      */
@@ -43,7 +45,7 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
             context.require(Operation.FETCH, Resource.topic(name));
         }
         if (restricted.orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6))) {
-            // Who may change ACLs already decides who reads what.
+            // A caller who may change ACLs already controls who reads what.
             context.require(Operation.RESTORE_TOPICS, Resource.CLUSTER);
         }
         if (opensUnlistedTopics && hasAcl(name, image) && !hasAcl(newName, image)) {

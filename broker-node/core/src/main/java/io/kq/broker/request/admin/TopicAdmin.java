@@ -92,9 +92,8 @@ public final class TopicAdmin {
 
     /**
      * Deletes the topic with this id and returns its name. The controller checks the id again, so a
-     * topic that was recreated under the same name is safe from a node with stale metadata.
-     *
-     * @return the message of a denial names the topic
+     * node with stale metadata cannot delete a topic that was recreated under the same name. Note
+     * that the message of a denial names the topic.
      */
     public CompletableFuture<String> delete(RequestContext context, UUID requestId, UUID topicId) {
         String name =
@@ -135,7 +134,7 @@ public final class TopicAdmin {
                 MetadataChanges.TIMEOUT,
                 voter ->
                         voter.submit(Optional.of(requestId), operation)
-                                .thenApply(reply -> grown(reply, voter.image())),
+                                .thenApply(reply -> withNewPartitions(reply, voter.image())),
                 new ControllerRequest.NewPartitions(requestId, operation),
                 grown -> image -> operation.validateOnly() || hasPartitionsOf(grown, image));
     }
@@ -146,7 +145,7 @@ public final class TopicAdmin {
                 .orElse(true);
     }
 
-    private static TopicImage grown(TopicCreation reply, MetadataImage image) {
+    private static TopicImage withNewPartitions(TopicCreation reply, MetadataImage image) {
         TopicImage topic =
                 image.topic(reply.topicId())
                         .orElseGet(

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Looks topics up for clients. Any thread; never blocks. */
 public final class TopicCatalog {
 
-    /** A client that misspelt a name does not wait longer for a quorum that is lost. */
+    /** Limits how long a client that misspelled a name waits while the quorum is unavailable. */
     private static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(1);
 
     private final MetadataSource metadata;
@@ -40,7 +40,7 @@ public final class TopicCatalog {
         this.autoCreation = autoCreation;
     }
 
-    /** The topics of {@code image} that the caller may describe, sorted by name. */
+    /** The topics that the caller may describe, in their given order. */
     public static Stream<TopicImage> visible(
             RequestContext context, Collection<TopicImage> topics) {
         return topics.stream().filter(topic -> context.mayDescribe(Resource.topic(topic.name())));
@@ -49,7 +49,7 @@ public final class TopicCatalog {
     /**
      * Looks a topic up in {@code image}.
      *
-     * @return or a denial, INVALID_TOPIC_NAME or TOPIC_NOT_FOUND
+     * @return the topic, or a denial, INVALID_TOPIC_NAME or TOPIC_NOT_FOUND
      */
     public static Outcome<TopicImage> find(
             RequestContext context, String name, MetadataImage image) {
@@ -62,7 +62,7 @@ public final class TopicCatalog {
     /**
      * Looks a topic up by its id.
      *
-     * @return or a denial, whose message names the topic, or TOPIC_NOT_FOUND
+     * @return the topic, or TOPIC_NOT_FOUND, or a denial whose message names the topic
      */
     public static Outcome<TopicImage> find(RequestContext context, UUID id, MetadataImage image) {
         return image.topic(id)
@@ -71,8 +71,8 @@ public final class TopicCatalog {
     }
 
     /**
-     * Creates those of the topics that are missing and that a lookup creates. Topics that the
-     * caller may not describe are skipped.
+     * Automatically creates the missing ones among these topics. Topics that the caller may not
+     * describe are skipped.
      *
      * @param autoCreate whether the client asks for automatic creation, which the node's settings
      *     and the caller's ACLs must allow. The offsets topic needs none of that.
@@ -105,8 +105,8 @@ public final class TopicCatalog {
     }
 
     /**
-     * One topic. If this node does not know it, the controller is asked: it may have been created
-     * through another node a moment ago.
+     * Looks up one topic. If this node does not know it, it asks the controller, because the topic
+     * may have just been created through another node.
      *
      * @param autoCreate whether to {@linkplain #createMissing create} it if it is missing
      */
@@ -115,10 +115,12 @@ public final class TopicCatalog {
         context.require(Operation.DESCRIBE_TOPICS, Resource.topic(name));
         return createMissing(context, List.of(name), autoCreate)
                 .thenCompose(
-                        errors -> confirmed(context, name, Optional.ofNullable(errors.get(name))));
+                        errors ->
+                                getOrAskController(
+                                        context, name, Optional.ofNullable(errors.get(name))));
     }
 
-    private CompletableFuture<TopicImage> confirmed(
+    private CompletableFuture<TopicImage> getOrAskController(
             RequestContext context, String name, Optional<RejectedException> creationError) {
         MetadataImage image = metadata.image();
         return image.topic(name)

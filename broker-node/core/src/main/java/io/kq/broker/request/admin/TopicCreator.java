@@ -83,7 +83,10 @@ public final class TopicCreator {
                 result -> image -> !result.created() || image.topic(operation.name()).isPresent());
     }
 
-    /** For an existing topic the controller's answer does not depend on the configs. */
+    /**
+     * Checks the compaction lags, unless the topic exists: the controller's response then does not
+     * depend on the configs.
+     */
     private Optional<RejectedException> lagProblem(Request request) {
         CreateTopic operation = request.operation();
         return metadata.image().topic(operation.name()).isPresent()
@@ -91,7 +94,7 @@ public final class TopicCreator {
                 : InheritedLags.problem(operation.configs(), settings.now());
     }
 
-    /** The partitions that a request will create, as far as this node can tell. */
+    /** The number of partitions that a request will probably create, to be charged to the quota. */
     private int mutations(Request request) {
         CreateTopic operation = request.operation();
         if (operation.validateOnly() || metadata.image().topic(operation.name()).isPresent()) {
@@ -243,7 +246,7 @@ public final class TopicCreator {
                 topic, reply.created(), warnings(operation, topic.replicationFactor()));
     }
 
-    /** The partitions of a reply, for when the image does not have them. */
+    /** Builds the partitions of a reply, for a topic or partitions that are not in the image. */
     static List<PartitionImage> plannedPartitions(TopicCreation reply) {
         return reply.assignments().stream()
                 .map(

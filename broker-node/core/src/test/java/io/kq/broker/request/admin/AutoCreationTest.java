@@ -150,7 +150,7 @@ class AutoCreationTest {
     }
 
     @Test
-    void settingTurnsItOffAtRuntime() {
+    void autoCreationCanBeDisabledAtRuntime() {
         node.settings.set(Map.of("auto.create.topics.enable", "false"), Map.of());
 
         assertThat(create(TestPolicy.ROOT, "a")).isCompletedWithValue(Map.of());

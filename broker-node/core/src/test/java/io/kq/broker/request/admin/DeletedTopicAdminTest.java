@@ -28,7 +28,7 @@ class DeletedTopicAdminTest {
     }
 
     @Test
-    void anotherNameNeedsReadOnTheOldOneAndIsAuditedWithBoth() {
+    void restoreUnderNewNameNeedsReadOnOldNameAndAuditsBoth() {
         UUID restored = node.metadata.topic("mine", Map.of(), 0);
         node.responder(call -> call.response().complete(restored));
         policy.allow("eve", AclOperation.ALL, Resource.topic("mine"));

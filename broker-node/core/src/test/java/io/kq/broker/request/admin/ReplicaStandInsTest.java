@@ -50,7 +50,7 @@ class ReplicaStandInsTest {
     }
 
     @Test
-    void leavesValidAndHopelessAssignmentsAsTheyAre() {
+    void leavesValidAndUnfixableAssignmentsUnchanged() {
         List<List<Integer>> assignments =
                 List.of(List.of(2, 1), List.of(0, 1, 2, 3), List.of(0, 0), List.of(9));
 
