@@ -31,7 +31,7 @@ final class BatchTiming {
 
     /**
      * How much longer the next entry waits for operations (group commit). Clients that commit in a
-     * loop would otherwise split into two sets that take turns, and each commit would wait for two
+     * loop would otherwise split into two sets that alternate, and each commit would wait for two
      * entries. So those that were just answered get up to half an entry's time to come back, unless
      * more would wait for them.
      *
@@ -58,8 +58,9 @@ final class BatchTiming {
     }
 
     /**
-     * The time that a turn may spend on queued operations. Nothing is decided while an entry is in
-     * flight, so with a fixed limit, throughput would fall just when commits slow down under load.
+     * The time that the coordinator may spend on filling a batch with queued operations. Nothing is
+     * decided while an entry is in flight, so with a fixed limit, throughput would fall just when
+     * commits slow down under load.
      */
     static long turnNanos(long lastCommitNanos) {
         return Math.max(TURN_MIN.toNanos(), Math.min(TURN_MAX.toNanos(), lastCommitNanos));

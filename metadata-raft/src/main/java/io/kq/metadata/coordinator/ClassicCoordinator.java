@@ -34,23 +34,23 @@ public final class ClassicCoordinator {
      * Fails with UPGRADE_NEEDED below {@code metadata.version} 3.
      */
     public CompletableFuture<JoinResponse> join(JoinRequest request) {
-        return loop.enqueued((tenure, reply) -> tenure.classic().join(request, reply));
+        return loop.enqueued((coordinator, reply) -> coordinator.classic().join(request, reply));
     }
 
     /** Completes when the generation's assignment is committed. */
     public CompletableFuture<SyncResponse> sync(SyncRequest request) {
-        return loop.enqueued((tenure, reply) -> tenure.classic().sync(request, reply));
+        return loop.enqueued((coordinator, reply) -> coordinator.classic().sync(request, reply));
     }
 
     /** Answered from committed state, without waiting for the log. */
     public CompletableFuture<GroupError> heartbeat(
             String groupId, MemberIdentity member, int generation) {
         return loop.enqueued(
-                (tenure, reply) -> {
-                    GroupError error = tenure.classic().heartbeat(groupId, member, generation);
-                    if (tenure.isStalled()) {
+                (coordinator, reply) -> {
+                    GroupError error = coordinator.classic().heartbeat(groupId, member, generation);
+                    if (coordinator.isStalled()) {
                         // Another coordinator may be timing this member out.
-                        reply.completeExceptionally(tenure.quorumLost());
+                        reply.completeExceptionally(coordinator.quorumLost());
                     } else {
                         reply.complete(error);
                     }
@@ -60,7 +60,8 @@ public final class ClassicCoordinator {
     /** Has one result per member, in order. An empty member id selects a static member. */
     public CompletableFuture<List<GroupError>> leave(String groupId, List<MemberIdentity> members) {
         List<MemberIdentity> leaving = List.copyOf(members);
-        return loop.enqueued((tenure, reply) -> tenure.classic().leave(groupId, leaving, reply));
+        return loop.enqueued(
+                (coordinator, reply) -> coordinator.classic().leave(groupId, leaving, reply));
     }
 
     /**
@@ -78,9 +79,9 @@ public final class ClassicCoordinator {
         KafkaCommit commit =
                 new KafkaCommit(loop.decisions(), groupId, member, generation, commits);
         return loop.enqueued(
-                (tenure, reply) -> {
-                    var unused = tenure.classic().heartbeat(groupId, member, generation);
-                    tenure.enqueue(commit, reply);
+                (coordinator, reply) -> {
+                    var unused = coordinator.classic().heartbeat(groupId, member, generation);
+                    coordinator.enqueue(commit, reply);
                 });
     }
 }

@@ -93,7 +93,7 @@ final class ClassicGroups implements ShardService {
     }
 
     void join(JoinRequest request, CompletableFuture<JoinResponse> reply) {
-        heard(committed(request.groupId()), request.member().id());
+        recordHeartbeat(committed(request.groupId()), request.member().id());
         submit(
                 request.groupId(),
                 reply,
@@ -124,7 +124,10 @@ final class ClassicGroups implements ShardService {
         }
     }
 
-    /** The last sync after the last member of another protocol has gone starts the downgrade. */
+    /**
+     * Records a classic member's sync with a consumer group. Queues the downgrade to a classic
+     * group once only classic members remain and all have synced.
+     */
     private void synced(String groupId, GroupMember member) {
         consumers.of(groupId, member.id()).ifPresent(session -> session.synced(member.version()));
         if (committed(groupId) instanceof ConsumerGroup group
@@ -168,7 +171,7 @@ final class ClassicGroups implements ShardService {
                             }
                         });
         if (error == GroupError.NONE || error == GroupError.REBALANCE_IN_PROGRESS) {
-            heard(group, member.memberId());
+            recordHeartbeat(group, member.memberId());
         }
         return error;
     }
@@ -177,16 +180,16 @@ final class ClassicGroups implements ShardService {
         return ports.committed().get().groupOrEmpty(groupId).group();
     }
 
-    private void heard(Group group, String memberId) {
+    private void recordHeartbeat(Group group, String memberId) {
         consumers
                 .of(group.id(), memberId)
                 .ifPresent(session -> consumers.heard(session, ports.clock().nanoTime()));
         if (group instanceof ClassicGroup classic) {
-            classic.member(memberId).ifPresent(member -> heard(group.id(), member));
+            classic.member(memberId).ifPresent(member -> recordHeartbeat(group.id(), member));
         }
     }
 
-    private void heard(String groupId, ClassicMember member) {
+    private void recordHeartbeat(String groupId, ClassicMember member) {
         long now = nowMillis();
         if (sessions.computeIfPresent(groupId, (id, soft) -> soft.heard(member, now)) != null) {
             deadlines.checkBy(groupId, now + member.timeouts().sessionMillis());
@@ -219,7 +222,7 @@ final class ClassicGroups implements ShardService {
     /** A group whose timer has run out stays due until an expiry has succeeded. */
     private void check(String groupId, long timerMillis, long dueMillis) {
         if (committed(groupId) instanceof ShareGroup) {
-            // It took the id while classic members had only been given their ids.
+            // A share group took the group id while the classic group had only pending members.
             store(groupId, ClassicSessions.NONE);
             return;
         }
@@ -243,7 +246,10 @@ final class ClassicGroups implements ShardService {
         return new GroupActivity(sessions.size(), stalled);
     }
 
-    /** By the logged start of the phase, because each failover restarts the sessions' timers. */
+    /**
+     * Measures from the logged start of the phase, because each failover restarts the sessions'
+     * timers.
+     */
     private boolean isRebalanceOverdue(ClassicGroup group) {
         long startMillis = ports.committed().get().groupOrEmpty(group.id()).changedAtMillis();
         return !group.members().isEmpty()
@@ -275,8 +281,8 @@ final class ClassicGroups implements ShardService {
 
     /** The term is over: waiting members must find the next coordinator. */
     @Override
-    public void end(RejectedException why) {
-        List.copyOf(unanswered.values()).forEach(reply -> reply.completeExceptionally(why));
+    public void end(RejectedException error) {
+        List.copyOf(unanswered.values()).forEach(reply -> reply.completeExceptionally(error));
     }
 
     private void submit(

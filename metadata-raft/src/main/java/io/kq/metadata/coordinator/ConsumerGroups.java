@@ -43,22 +43,23 @@ final class ConsumerGroups implements ShardService {
         }
     }
 
-    private void remove(MemberSessions.Death death) {
+    private void remove(MemberSessions.Death expired) {
         LOG.info(
                 "Removing group member group={} member={} it={}",
-                death.groupId(),
-                death.memberId(),
-                death.cause());
+                expired.groupId(),
+                expired.memberId(),
+                expired.cause());
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
         var unused =
                 removed.whenComplete(
                         (done, failure) -> {
                             if (failure != null) {
-                                sessions.spare(death);
+                                sessions.spare(expired);
                             }
                         });
         queue.accept(
-                ports.decisions().leave(death.groupId(), Set.of(death.memberId()), death.cause()),
+                ports.decisions()
+                        .leave(expired.groupId(), Set.of(expired.memberId()), expired.cause()),
                 removed);
     }
 
@@ -82,7 +83,7 @@ final class ConsumerGroups implements ShardService {
     }
 
     @Override
-    public void onEnding(RejectedException why) {
-        sessions.end(why);
+    public void onEnding(RejectedException error) {
+        sessions.end(error);
     }
 }

@@ -18,24 +18,36 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinator of one shard's groups on this node: at work while the node leads the shard. Any
- * thread may call; everything is done on the loop.
+ * The entry point to the group and transaction coordinator of one coordination shard on this node.
+ * A shard is a Raft group that takes the place of a partition of Kafka's {@code __consumer_offsets}
+ * and {@code __transaction_state}, and its leader is the coordinator.
+ *
+ * <p>While this node leads the shard, a {@link CoordinatorTenure} holds the operation queue and all
+ * soft state, such as sessions and timers. It is discarded when the node loses the leadership or
+ * the outcome of a batch is unknown, and the next one starts from committed state. Without one,
+ * requests fail with NOT_COORDINATOR.
+ *
+ * <p>Any thread may call this class. It hands the work to the coordinator's event loop, which also
+ * completes the returned futures, so their callbacks must not block. A write succeeds only after
+ * its log entry is committed and applied on this node.
  */
 public final class CoordinatorLoop implements AutoCloseable {
 
-    private static final Duration RECHECK = Duration.ofMillis(100);
+    private static final Duration RESTART_DELAY = Duration.ofMillis(100);
 
     private final int shard;
     private final CoordinatorPorts ports;
     private final TransactionEnvironment transactions;
 
-    /** Null while another node leads. Loop. */
-    private @Nullable CoordinatorTenure tenure;
+    /** Null while this node is not the coordinator. Loop thread only. */
+    private @Nullable CoordinatorTenure activeCoordinator;
 
-    /** Of the latest term, in which there can be several tenures. Loop. */
+    /**
+     * The sweep of the latest Raft term. It outlives restarts within the term. Loop thread only.
+     */
     private @Nullable TopicSweep topicSweep;
 
-    /** See {@link #onTermPublished}. Loop. */
+    /** The last term passed to {@link #onTermPublished}. Loop thread only. */
     private long publishedTerm = -1;
 
     private volatile Consumer<ShardBatch> observer = batch -> {};
@@ -53,21 +65,26 @@ public final class CoordinatorLoop implements AutoCloseable {
         this.ports = ports;
     }
 
-    /** This node leads the shard and has applied the first entry of {@code term}. */
+    /**
+     * Starts the coordinator. This node leads the shard and has applied the first entry of {@code
+     * term}, so its image has everything that earlier leaders committed.
+     */
     public void onLeaderReady(long term) {
         ports.loop()
                 .submit(
                         () -> {
-                            if (!closed && (tenure == null || tenure.term() < term)) {
+                            if (!closed
+                                    && (activeCoordinator == null
+                                            || activeCoordinator.term() < term)) {
                                 end();
-                                begin(term);
+                                activate(term);
                             }
                         });
     }
 
     /**
-     * This node's metadata names it as the shard's coordinator in {@code term}, and the topics of
-     * {@link #decisions} are at least as new as that metadata.
+     * Reports that this node's metadata names it as the shard's coordinator in {@code term}, and
+     * the topics of {@link #decisions} are at least as new as that metadata.
      */
     public void onTermPublished(long term) {
         ports.loop()
@@ -84,69 +101,72 @@ public final class CoordinatorLoop implements AutoCloseable {
         }
     }
 
-    /** This node does not lead the shard any more. */
+    /** Stops the coordinator, because this node no longer leads the shard. */
     public void onNotLeader() {
         ports.loop().submit(this::end);
     }
 
     /**
-     * A batch's outcome is unknown. If this node still leads, as it does after a refusal of its own
-     * log, nobody else will go on.
+     * Stops the coordinator after a batch whose outcome is unknown, and schedules a restart. The
+     * node may still lead, for example if its own log rejected the batch, and then no other node
+     * takes over (rule 17).
      */
-    private void onLost() {
+    private void onOutcomeUnknown() {
         end();
-        recheck();
+        scheduleRestart();
     }
 
-    private void recheck() {
-        ports.loop().schedule(RECHECK, this::beginIfReady);
+    private void scheduleRestart() {
+        ports.loop().schedule(RESTART_DELAY, this::activateIfReady);
     }
 
-    /** What kept this node's coordinator from its work when it became the leader may be over. */
+    /** Starts the coordinator if this node is ready to lead by now, and it is not running yet. */
     public void check() {
         if (!active) {
-            ports.loop().submit(this::beginIfReady);
+            ports.loop().submit(this::activateIfReady);
         }
     }
 
-    private void beginIfReady() {
+    private void activateIfReady() {
         OptionalLong term = ports.readyTerm().get();
-        if (tenure == null && !closed && term.isPresent()) {
-            begin(term.getAsLong());
+        if (activeCoordinator == null && !closed && term.isPresent()) {
+            activate(term.getAsLong());
         }
     }
 
-    private void begin(long term) {
+    private void activate(long term) {
         if (topicSweep == null || topicSweep.term() != term) {
             topicSweep = new TopicSweep(term, ports.committed().get());
         }
-        tenure = new CoordinatorTenure(shard, term, ports, transactions, topicSweep, this::onLost);
+        activeCoordinator =
+                new CoordinatorTenure(
+                        shard, term, ports, transactions, topicSweep, this::onOutcomeUnknown);
         checkTermPublished();
         active = true;
     }
 
     /**
-     * Decides and writes {@code operation}.
+     * Queues {@code operation} for the next batch.
      *
-     * @return completes when it is applied; fails with what it is refused with, NOT_COORDINATOR,
-     *     OVERLOADED, QUORUM_LOST, MESSAGE_TOO_LARGE
+     * @return completes when the batch is applied; fails with the operation's own error, or with
+     *     NOT_COORDINATOR, OVERLOADED, QUORUM_LOST or MESSAGE_TOO_LARGE
      */
     public <R> CompletableFuture<R> submit(ShardOperation<R> operation) {
-        return enqueued((present, reply) -> present.enqueue(operation, reply));
+        return enqueued((coordinator, reply) -> coordinator.enqueue(operation, reply));
     }
 
-    /** The same, asked for by {@code stream}'s member, which is alive. */
+    /** Queues a request of {@code stream}'s member, and counts it as a heartbeat. */
     public <R> CompletableFuture<R> submit(ShardOperation<R> operation, MemberStream stream) {
         return enqueued(
-                (present, reply) -> {
-                    present.sessions().heard(stream, ports.clock().nanoTime());
-                    present.enqueue(operation, reply);
+                (coordinator, reply) -> {
+                    coordinator.sessions().heard(stream, ports.clock().nanoTime());
+                    coordinator.enqueue(operation, reply);
                 });
     }
 
-    /** The same for what happens to a group's members. */
+    /** Queues a membership change. The future completes as for any other operation. */
     public <R> CompletableFuture<R> submit(GroupOperation<R> operation) {
-        return enqueued((present, reply) -> present.enqueue(operation, reply));
+        return enqueued((coordinator, reply) -> coordinator.enqueue(operation, reply));
     }
 
     <R> CompletableFuture<R> enqueued(BiConsumer<CoordinatorTenure, CompletableFuture<R>> enqueue) {
@@ -154,42 +174,42 @@ public final class CoordinatorLoop implements AutoCloseable {
         ports.loop()
                 .submit(
                         () -> {
-                            CoordinatorTenure present = tenure;
-                            if (present == null) {
+                            CoordinatorTenure coordinator = activeCoordinator;
+                            if (coordinator == null) {
                                 reply.completeExceptionally(
                                         CoordinatorRefusals.notCoordinator(shard));
                             } else {
-                                enqueue.accept(present, reply);
+                                enqueue.accept(coordinator, reply);
                             }
                         });
         return reply;
     }
 
-    /** Runs {@code what} if this node coordinates. */
-    private void whileActive(Consumer<CoordinatorTenure> what) {
+    /** Runs {@code action} on the loop, or drops it if this node is not the coordinator. */
+    private void ifActive(Consumer<CoordinatorTenure> action) {
         ports.loop()
                 .submit(
                         () -> {
-                            if (tenure != null) {
-                                what.accept(tenure);
+                            if (activeCoordinator != null) {
+                                action.accept(activeCoordinator);
                             }
                         });
     }
 
     /**
-     * {@code stream}'s member joins, comes back, or says something else of itself. It is told over
-     * the stream, also of a refusal.
+     * Handles a member that joins, reconnects or changes its subscription. The response, or the
+     * error, is sent on {@code stream}.
      */
     public void join(Membership membership, MemberStream stream) {
         CompletableFuture<GroupMember> joined =
                 enqueued(
-                        (present, reply) -> {
-                            present.sessions().joins(membership);
-                            present.pacing().onJoinStarted(membership, stream);
+                        (coordinator, reply) -> {
+                            coordinator.sessions().joins(membership);
+                            coordinator.pacing().onJoinStarted(membership, stream);
                             if (!membership.known()) {
-                                present.classic().upgrade(membership.groupId());
+                                coordinator.classic().upgrade(membership.groupId());
                             }
-                            present.enqueue(ports.decisions().join(membership), reply);
+                            coordinator.enqueue(ports.decisions().join(membership), reply);
                         });
         var unused =
                 joined.whenComplete(
@@ -203,47 +223,52 @@ public final class CoordinatorLoop implements AutoCloseable {
             @Nullable GroupMember member,
             @Nullable Throwable failure,
             MemberStream stream) {
-        CoordinatorTenure present = tenure;
+        CoordinatorTenure coordinator = activeCoordinator;
         long now = ports.clock().nanoTime();
-        if (present != null) {
-            present.sessions().joinDone(membership, now);
-            present.pacing().onJoinEnded(membership, stream);
+        if (coordinator != null) {
+            coordinator.sessions().joinDone(membership, now);
+            coordinator.pacing().onJoinEnded(membership, stream);
         }
         if (failure != null) {
             Bugs.reportIfBug("Failed to add a member", failure);
             stream.fenced(RejectionCodec.fromThrowable(failure));
         } else if (member == null) {
             throw new IllegalStateException("joined as nobody");
-        } else if (present == null) {
+        } else if (coordinator == null) {
             stream.fenced(CoordinatorRefusals.notCoordinator(shard).indefinite());
         } else {
-            present.sessions().attach(membership.groupId(), member, stream, now);
-            present.sessions().tell(membership.groupId(), ports.committed().get(), now);
+            coordinator.sessions().attach(membership.groupId(), member, stream, now);
+            coordinator.sessions().tell(membership.groupId(), ports.committed().get(), now);
         }
     }
 
-    /** Topics have come, grown or gone; {@code removed} will not come back. */
+    /**
+     * Updates the groups after topics were created, expanded or deleted.
+     *
+     * @param removed the ids of deleted topics, whose offsets are deleted too
+     */
     public void topicsChanged(TopicIndex changed, Set<UUID> removed) {
-        whileActive(present -> present.topicsChanged(changed, removed));
+        ifActive(coordinator -> coordinator.topicsChanged(changed, removed));
     }
 
-    /** {@code stream}'s member is alive. */
+    /** Restarts the session timeout of {@code stream}'s member. */
     public void heard(MemberStream stream) {
-        whileActive(present -> present.sessions().heard(stream, ports.clock().nanoTime()));
+        ifActive(coordinator -> coordinator.sessions().heard(stream, ports.clock().nanoTime()));
     }
 
-    /** The same, and it is answered. */
+    /** Handles a heartbeat: restarts the member's session timeout, and responds on the stream. */
     public void beaten(MemberStream stream) {
-        whileActive(present -> present.sessions().beaten(stream, ports.clock().nanoTime()));
+        ifActive(coordinator -> coordinator.sessions().beaten(stream, ports.clock().nanoTime()));
     }
 
-    /** {@code stream} is gone, and its member perhaps. */
+    /** Handles a disconnect. The member is removed unless it reconnects in time (rule 2). */
     public void broken(MemberStream stream) {
-        whileActive(present -> present.sessions().broken(stream, ports.clock().nanoTime()));
+        ifActive(coordinator -> coordinator.sessions().broken(stream, ports.clock().nanoTime()));
     }
 
     /**
-     * {@code stream}'s member leaves. A static one keeps its place: its name comes back (rule 5).
+     * Removes {@code stream}'s member. A static member is only disconnected, so that it gets its
+     * assignment back if it restarts within its session timeout (rule 5).
      */
     public void leave(Membership membership, MemberStream stream) {
         if (membership.info().isStatic()) {
@@ -274,15 +299,19 @@ public final class CoordinatorLoop implements AutoCloseable {
         return new TransactionCoordinator(this, ports.committed());
     }
 
-    /** Visits every member, and writes nothing. Empty while another node coordinates. */
+    /**
+     * Counts the occupied and the stalled groups, which visits every member. Both counts are zero
+     * while this node is not the coordinator.
+     */
     public CompletableFuture<GroupActivity> activity() {
         return CompletableFuture.supplyAsync(
                 () ->
-                        tenure == null
+                        activeCoordinator == null
                                 ? GroupActivity.NONE
-                                : tenure.sessions()
+                                : activeCoordinator
+                                        .sessions()
                                         .activity(ports.clock().nanoTime())
-                                        .plus(tenure.classic().activity()),
+                                        .plus(activeCoordinator.classic().activity()),
                 ports.loop()::submit);
     }
 
@@ -300,31 +329,31 @@ public final class CoordinatorLoop implements AutoCloseable {
         observer = next;
     }
 
-    /** A batch of this coordinator was applied. */
+    /** Passes an applied batch of this coordinator to the observer. */
     public void onApplied(ShardBatch batch) {
         observer.accept(batch);
     }
 
-    /** What it can be asked to do. */
+    /** The factory of the operations that {@code submit} accepts. */
     public GroupDecisions decisions() {
         return ports.decisions();
     }
 
-    /** Whether this node leads the shard, as far as it knows. Any thread. */
+    /** Whether the coordinator is running. It may have been replaced without knowing it yet. */
     public boolean isActive() {
         return active;
     }
 
     private void end() {
-        CoordinatorTenure old = tenure;
-        tenure = null;
+        CoordinatorTenure old = activeCoordinator;
+        activeCoordinator = null;
         active = false;
         if (old != null) {
             old.end();
         }
     }
 
-    /** Ends its tenure, if it has one. The loop belongs to whoever made it. */
+    /** Stops the coordinator for good. The event loop is left for its owner to close. */
     @Override
     public void close() {
         closed = true;

@@ -14,16 +14,16 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * What a coordinator is given.
+ * The dependencies and settings of one shard's coordinator.
  *
  * @param log appends a batch; any failure means that the outcome is unknown. Any thread
- * @param committed with all entries that are applied on this node. Any thread
- * @param readyTerm the term in which this node leads, if it does. Any thread
- * @param followed whether other voters have the shard too. Any thread
- * @param decisions over the shard's groups
- * @param commitStall a coordinator whose batch is not committed for so long takes no more: another
- *     one may be at work
- * @param offsetsRetention groups without members for so long are deleted; empty: none is
+ * @param committed the image with all entries that this node has applied. Any thread
+ * @param readyTerm the term in which this node is ready to lead, or empty. Any thread
+ * @param followed whether the shard has other voters. Any thread
+ * @param decisions the factory of group operations
+ * @param commitStall how long a batch may stay uncommitted before new operations are rejected,
+ *     because another coordinator may have taken over
+ * @param offsetsRetention how long a group without members or commits is kept; empty for no limit
  */
 public record CoordinatorPorts(
         EventLoop loop,

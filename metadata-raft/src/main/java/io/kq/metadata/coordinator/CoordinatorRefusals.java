@@ -12,7 +12,7 @@ import io.kq.metadata.group.ShareGroupMember;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
-/** What a coordinator answers when it does not do what it was asked to. */
+/** The errors with which a coordinator rejects requests. */
 final class CoordinatorRefusals {
 
     private CoordinatorRefusals() {}
@@ -123,8 +123,9 @@ final class CoordinatorRefusals {
     }
 
     /**
-     * Why {@code memberId} is none of {@code group}: it was removed, or another process took its
-     * place (rule 5), which it had better not take back.
+     * The error for a member that is no longer in {@code group}. If another process has taken its
+     * instance id, it is fenced, so that it does not rejoin and replace that process in turn (rule
+     * 5). Otherwise it is an unknown member.
      */
     static RejectedException gone(ConsumerGroup group, String memberId, String instanceId) {
         for (GroupMember other : group.members().values()) {
@@ -141,7 +142,7 @@ final class CoordinatorRefusals {
         return unknownMember(group.id(), memberId);
     }
 
-    /** The same member came by another stream. */
+    /** The error for a member's old stream after the member has reconnected on a new one. */
     static RejectedException replaced(String memberId) {
         return new RejectedException(
                 ErrorCode.FENCED_MEMBER_EPOCH,

@@ -24,11 +24,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A coordinator from when it was ready to when it lost its leadership: the queue and the one batch
- * in flight. What comes while that is on its way makes the next one, so that commits are as many to
- * an entry as there are (rule 15). Loop thread only.
+ * The running coordinator of one shard. It is created when this node is ready to lead, and ends
+ * when the node loses the leadership or the outcome of a batch is unknown. One Raft term can
+ * therefore have several instances in succession.
  *
- * <p>Invariant: a batch is answered only once the committed image has it.
+ * <p>It owns the operation queue, the timer tick, and the soft state of each {@link ShardService}.
+ * At most one batch is in flight. The operations that arrive meanwhile form the next batch, so
+ * concurrent offset commits share one log entry and one disk write per voter (rule 15). Loop thread
+ * only.
+ *
+ * <p>Invariant: the responses of a batch are sent only after the committed image includes it.
  */
 final class CoordinatorTenure
         implements OperationQueue, BatchQueue.Owner<CoordinatorTenure.Waiting> {
@@ -37,26 +42,29 @@ final class CoordinatorTenure
 
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** Without members, whose silence would be noticed. */
+    /** The tick interval while there is no session that could expire. */
     private static final Duration IDLE_TICK = Duration.ofSeconds(1);
 
-    private static final Duration SWEEP = Duration.ofSeconds(30);
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(30);
 
-    /** After so long an entry of no effect is written: it reaches voters that lost their disk. */
-    private static final Duration IDLE = Duration.ofSeconds(3);
+    /**
+     * An idle shard writes an empty entry this often, so that a voter that lost its disk is caught
+     * up.
+     */
+    private static final Duration IDLE_ENTRY_INTERVAL = Duration.ofSeconds(3);
 
     private static final int OPERATIONS_PER_BATCH_MAX = 10_000;
 
     private static final int QUEUE_MAX = 100_000;
 
-    /** An operation and whoever waits for it. */
+    /** A queued operation, as a function that adds it to a batch, and its caller's future. */
     record Waiting(Consumer<TurnBatch> operation, CompletableFuture<?> reply) {}
 
     private final int shard;
     private final String name;
     private final long term;
     private final CoordinatorPorts ports;
-    private final Runnable onLost;
+    private final Runnable requestRestart;
     private final BatchQueue<Waiting> queue;
     private final ConsumerGroups consumers;
     private final ClassicGroups classic;
@@ -65,10 +73,10 @@ final class CoordinatorTenure
     private final ShareGroups shareGroups;
     private final List<ShardService> services;
 
-    /** Of the last batch that the soft state reflects. */
+    /** The sequence number of the last batch that the soft state reflects. */
     private long sequence;
 
-    /** Decides how long the next batch is held back. */
+    /** Determines how long the next batch lingers. */
     private BatchTiming.LastEntry lastEntry = BatchTiming.LastEntry.NONE;
 
     /** How long the last entry took from submission until it was applied. */
@@ -77,19 +85,21 @@ final class CoordinatorTenure
     private long nowMillis;
     private long sweptNanos;
 
-    /** When the next tick is to be. */
+    /** When the next tick is due. */
     private long tickNanos;
 
     private final TopicSweep topicSweep;
     private final GroupReview review;
 
-    /** What the patterns of members were last matched with; null: not in this tenure. */
+    /**
+     * The ACLs with which members' topic patterns were last matched; null before the first tick.
+     */
     private @Nullable AclRules matchedAcls;
 
     private EventLoop.Cancellable ticks;
 
     /**
-     * @param onLost run at most once, when a batch's outcome is unknown
+     * @param requestRestart run at most once, when a batch's outcome is unknown
      */
     CoordinatorTenure(
             int shard,
@@ -97,13 +107,13 @@ final class CoordinatorTenure
             CoordinatorPorts ports,
             TransactionEnvironment environment,
             TopicSweep topicSweep,
-            Runnable onLost) {
+            Runnable requestRestart) {
         this.shard = shard;
         this.name = "shard " + shard;
         this.term = term;
         this.ports = ports;
         this.topicSweep = topicSweep;
-        this.onLost = onLost;
+        this.requestRestart = requestRestart;
         this.queue =
                 new BatchQueue<>(
                         ports.loop(),
@@ -149,18 +159,22 @@ final class CoordinatorTenure
     }
 
     /**
-     * A batch that an earlier tenure of this term gave up on may still be committed. The soft state
-     * knows nothing of it, so the coordinator starts again.
+     * Restarts the coordinator if the image has a batch that this instance did not write. An
+     * earlier instance in the same term may have given up on a batch that is committed after all,
+     * and the soft state does not reflect that batch (rule 17).
      */
-    private boolean restartIfOvertaken(ShardImage image) {
-        boolean overtaken = !queue.hasBatchInFlight() && image.lastBatchSequence() != sequence;
-        if (overtaken) {
-            onLost.run();
+    private boolean restartIfStale(ShardImage image) {
+        boolean stale = !queue.hasBatchInFlight() && image.lastBatchSequence() != sequence;
+        if (stale) {
+            requestRestart.run();
         }
-        return overtaken;
+        return stale;
     }
 
-    /** What members said while this loop, or its process, stood still is not heard yet. */
+    /**
+     * Extends all timers by the delay of a late tick. The loop or the process was paused, so
+     * heartbeats from that time may still be unread.
+     */
     private void forgive(long now) {
         long late = now - tickNanos;
         if (late >= TICK.toNanos()) {
@@ -168,54 +182,57 @@ final class CoordinatorTenure
         }
     }
 
-    /** Topics have come, grown or gone. */
+    /** Queues a review of the groups that created, expanded or deleted topics affect. */
     void topicsChanged(TopicIndex changed, Set<UUID> removed) {
         topicSweep.onDeleted(removed);
-        reconsider(image -> TopicSweep.changed(image, changed, removed));
+        queueReview(image -> TopicSweep.changed(image, changed, removed));
     }
 
     /**
-     * Looks for the groups when it is their turn: a member whose join is being written now is in
-     * the image by then.
+     * Queues a review of groups. They are selected only when the operation is dequeued, so that the
+     * image includes the members whose joins are in flight now.
      */
-    private void reconsider(Function<ShardImage, List<TopicSweep.Concerned>> concerned) {
+    private void queueReview(Function<ShardImage, List<TopicSweep.Concerned>> selectGroups) {
         queue.add(
                 new Waiting(
-                        batch -> review.add(concerned.apply(ports.committed().get()), batch),
+                        batch -> review.add(selectGroups.apply(ports.committed().get()), batch),
                         new CompletableFuture<>()));
     }
 
-    /** On a tick and not at each change, because tools create thousands of ACLs one by one. */
+    /**
+     * Queues a review if ACLs have changed. It runs on a tick and not at each change, because tools
+     * create thousands of ACLs one by one.
+     */
     @SuppressWarnings("ReferenceEquality") // the same object until an ACL changes
-    private void followAcls() {
+    private void checkAclChanges() {
         AclRules acls = ports.decisions().topics().acls();
         if (acls != matchedAcls) {
             matchedAcls = acls;
             if (!TopicSweep.aclsChanged(ports.committed().get()).isEmpty()
                     || queue.hasBatchInFlight()) {
-                reconsider(TopicSweep::aclsChanged);
+                queueReview(TopicSweep::aclsChanged);
             }
         }
     }
 
     private void tick() {
-        if (queue.isClosed() || restartIfOvertaken(ports.committed().get())) {
+        if (queue.isClosed() || restartIfStale(ports.committed().get())) {
             return;
         }
         long now = ports.clock().nanoTime();
         forgive(now);
         services.forEach(ShardService::tick);
-        followAcls();
+        checkAclChanges();
         review.tick();
-        if (now - sweptNanos >= SWEEP.toNanos()) {
+        if (now - sweptNanos >= SWEEP_INTERVAL.toNanos()) {
             sweptNanos = now;
             ShardImage image = ports.committed().get();
-            reconsider(then -> topicSweep.sweep(then, ports.decisions().topics()));
+            queueReview(latest -> topicSweep.sweep(latest, ports.decisions().topics()));
             new GroupExpiry(ports, this).sweep(image);
         }
         if (!queue.hasBatchInFlight()
                 && queue.isEmpty()
-                && now - queue.submittedNanos() >= IDLE.toNanos()
+                && now - queue.submittedNanos() >= IDLE_ENTRY_INTERVAL.toNanos()
                 && ports.followed().getAsBoolean()) {
             submit(newBatch(ports.committed().get()), 0);
         }
@@ -285,7 +302,10 @@ final class CoordinatorTenure
         return queue.isStalled();
     }
 
-    /** Ends the tenure: what was submitted may yet be committed, what waits will not be. */
+    /**
+     * Stops this instance. Queued operations fail and are never written. Those of the batch in
+     * flight fail with an unknown outcome.
+     */
     void end() {
         if (queue.isClosed()) {
             return;
@@ -305,17 +325,17 @@ final class CoordinatorTenure
     @Override
     public void decideBatch() {
         ShardImage image = ports.committed().get();
-        if (restartIfOvertaken(image)) {
+        if (restartIfStale(image)) {
             return;
         }
         nowMillis = Math.max(nowMillis, ports.clock().epochMillis());
         TurnBatch batch = newBatch(image);
-        int paced = decideAll(batch);
+        int clientCount = decideAll(batch);
         lastEntry = BatchTiming.LastEntry.NONE;
         ports.decisions().patterns().resume(ports.loop(), ports.clock());
         tickSooner();
         if (batch.needsEntry()) {
-            submit(batch, paced);
+            submit(batch, clientCount);
         } else {
             batch.answer();
         }
@@ -326,7 +346,10 @@ final class CoordinatorTenure
         return new TurnBatch(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
     }
 
-    /** Returns how many clients it answers, or 0 if the next batch must follow at once. */
+    /**
+     * Fills the batch from the queue. Returns how many clients it responds to, or 0 if the next
+     * batch must not linger.
+     */
     private int decideAll(TurnBatch batch) {
         int count =
                 queue.drain(
@@ -340,19 +363,25 @@ final class CoordinatorTenure
 
         queue.putBack(
                 batch.postponed().stream()
-                        .map(again -> new Waiting(again.operation(), again.reply()))
+                        .map(
+                                postponedOperation ->
+                                        new Waiting(
+                                                postponedOperation.operation(),
+                                                postponedOperation.reply()))
                         .toList());
-        // What is waiting already is not held back, nor are members that wait for their share:
-        // their answers bring the next step.
+        // The next batch must not linger if operations are queued already, or if a group has
+        // changed: the rebalance proceeds only with its members' next requests.
         return queue.isEmpty() && batch.changedGroups().isEmpty()
                 ? count - batch.partialCount()
                 : 0;
     }
 
-    private void submit(TurnBatch batch, int paced) {
+    private void submit(TurnBatch batch, int clientCount) {
         ShardBatch records = new ShardBatch(term, sequence + 1, nowMillis, batch.records());
         queue.submit(
-                () -> ports.log().apply(records), entry -> onApplied(batch, paced), batch::fail);
+                () -> ports.log().apply(records),
+                entry -> onApplied(batch, clientCount),
+                batch::fail);
     }
 
     @Override
@@ -363,14 +392,14 @@ final class CoordinatorTenure
                 term,
                 ignored,
                 String.valueOf(cause));
-        onLost.run();
+        requestRestart.run();
     }
 
-    private void onApplied(TurnBatch batch, int paced) {
+    private void onApplied(TurnBatch batch, int clientCount) {
         Invariant.checkOnLoop(ports.loop(), name);
         sequence++;
         lastCommitNanos = ports.clock().nanoTime() - queue.submittedNanos();
-        lastEntry = new BatchTiming.LastEntry(paced, queue.size(), lastCommitNanos);
+        lastEntry = new BatchTiming.LastEntry(clientCount, queue.size(), lastCommitNanos);
         ShardImage image = ports.committed().get();
         Invariant.checkOrder(
                 sequence, image.lastBatchSequence(), "answered batch <= committed batch", name);

@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The records of one entry. Of the offsets that a group commits one after the other only the newest
- * of each partition is kept: the more commits wait for an entry, the less each of them costs all
- * voters. Loop thread only.
+ * Collects the records of one log entry, and merges offset commits. Of a group's consecutive
+ * commits, only the newest offset of each partition is kept, so the cost of a commit falls as more
+ * of them share an entry (rule 15). Loop thread only.
  */
 final class EntryRecords {
 
     private final List<ShardRecord> records = new ArrayList<>();
 
-    /** By group: not in {@link #records} yet, and after all that is there of the group. */
+    /**
+     * The merged commits by group id. They are not in {@link #records} yet, and follow all records
+     * of their group that are.
+     */
     private final Map<String, Map<TopicIdPartition, CommittedOffset>> commits =
             new LinkedHashMap<>();
 
@@ -30,7 +33,7 @@ final class EntryRecords {
         if (record instanceof OffsetsCommitted committed) {
             commit(committed);
         } else {
-            settle(record.groupId());
+            flushCommits(record.groupId());
             bytes += ShardRecordSize.bound(record);
             records.add(record);
         }
@@ -52,14 +55,14 @@ final class EntryRecords {
         }
     }
 
-    private void settle(String groupId) {
+    private void flushCommits(String groupId) {
         Map<TopicIdPartition, CommittedOffset> newest = commits.remove(groupId);
         if (newest != null) {
             records.add(new OffsetsCommitted(groupId, newest));
         }
     }
 
-    /** All of them, in an order that has the effect of the order they came in. */
+    /** Returns all records, in an order that has the same effect as the order of their arrival. */
     List<ShardRecord> all() {
         commits.forEach((groupId, newest) -> records.add(new OffsetsCommitted(groupId, newest)));
         commits.clear();
@@ -70,7 +73,7 @@ final class EntryRecords {
         return records.isEmpty() && commits.isEmpty();
     }
 
-    /** That they take in the log, at most. */
+    /** An upper bound of the records' encoded size. */
     long bytes() {
         return bytes;
     }

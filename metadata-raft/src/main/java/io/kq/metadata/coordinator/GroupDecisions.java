@@ -41,12 +41,20 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** What a coordinator does about its groups (docs/internals/groups.md). Pure but for the topics. */
+/**
+ * Creates the operations on a shard's consumer groups and offsets, and checks the shard's limits.
+ * Rule numbers in this package refer to docs/internals/groups.md.
+ *
+ * <p>An operation computes records and a response from a {@link ShardImage}, the current topics and
+ * the limits, and changes none of them. Any thread may create one; it is decided on the
+ * coordinator's loop. The only mutable state here is the cache of topic pattern matches.
+ */
 public final class GroupDecisions {
 
     /**
-     * Of one shard. Its voters keep all of them in memory, and have them there again after a start:
-     * whoever makes a new one each time he reads would end them all.
+     * The most groups in one shard. Every voter keeps all groups in memory and reloads them after a
+     * restart, so without a limit a client that uses a new group id for each run would exhaust the
+     * heap of all voters.
      */
     static final int GROUPS_MAX = 25_000;
 
@@ -57,10 +65,10 @@ public final class GroupDecisions {
     private final PatternMatches patterns = new PatternMatches();
 
     /**
-     * Decisions over all groups of a shard.
+     * Creates the decisions of one shard.
      *
-     * @param topics as they are when something is decided
-     * @param metadataVersion the cluster's, which limits the records that may be written
+     * @param topics supplies the current topics for each decision
+     * @param metadataVersion the cluster's version, which limits the records that may be written
      */
     public GroupDecisions(
             Supplier<TopicIndex> topics,
@@ -73,7 +81,7 @@ public final class GroupDecisions {
         this.classic = classic;
     }
 
-    /** The same for a shard without a shared heap or eviction. */
+    /** Creates the decisions of a shard without a shared heap or eviction. */
     public GroupDecisions(
             Supplier<TopicIndex> topics,
             LongSupplier offsetBytesMax,
@@ -86,7 +94,7 @@ public final class GroupDecisions {
                 classic);
     }
 
-    /** The same for a cluster at the latest {@code metadata.version}. */
+    /** Creates the decisions of a shard in a cluster at the latest {@code metadata.version}. */
     public GroupDecisions(Supplier<TopicIndex> topics, LongSupplier offsetBytesMax) {
         this(topics, offsetBytesMax, () -> FeatureLevel.METADATA_LATEST, ClassicProtocol.STRICT);
     }
@@ -104,9 +112,9 @@ public final class GroupDecisions {
     }
 
     /**
-     * Does nothing if the group is there, or may be made.
+     * Checks that the group exists, or that the shard has room for another one.
      *
-     * @throws RejectedException FAILED_PRECONDITION
+     * @throws RejectedException FAILED_PRECONDITION if the shard has {@link #GROUPS_MAX} groups
      */
     static void requireRoom(ShardImage image, String id) {
         if (image.groups().size() >= GROUPS_MAX && image.group(id).isEmpty()) {
@@ -115,9 +123,9 @@ public final class GroupDecisions {
     }
 
     /**
-     * Groups and members may take half as much memory as committed offsets.
+     * Checks the memory limit of groups and members, which is half that of committed offsets.
      *
-     * @throws RejectedException LIMIT_EXCEEDED: they take that much already
+     * @throws RejectedException LIMIT_EXCEEDED if the limit is reached
      */
     void requireMemory(ShardImage image) {
         long bytesMax = limits.limit(limits.members(image));
@@ -151,40 +159,45 @@ public final class GroupDecisions {
         return patterns;
     }
 
-    /** The group after all that happened to it. */
+    /** Returns the group after the change, with its new target assignment if it needs one. */
     ConsumerGroup after(GroupChange change) {
         return change.done(topics(), HandOver.STRICT);
     }
 
-    /** What a group that has changed knows of topics now, if that is news (rule 19). */
+    /**
+     * Returns the records that update the topics that a changed group remembers, if any. The group
+     * remembers them in order to recognize new partitions (rule 19).
+     */
     List<ShardRecord> lookAtTopics(GroupImage known, GroupChange change, ConsumerGroup after) {
         if (!change.remembersTopics(!known.topics().equals(KnownTopics.NONE))) {
-            return topicsKnown(known, KnownTopics.NONE);
+            return knownTopicsRecords(known, KnownTopics.NONE);
         }
-        return topicsKnown(
+        return knownTopicsRecords(
                 known, known.topics().after(after, topics()).without(change.goneTopics()));
     }
 
-    /** The same after a change in which no topic is gone. */
+    /** Returns those records for a change that deletes no topic. */
     List<ShardRecord> lookAtTopics(GroupImage known, ConsumerGroup after) {
         return known.topics().equals(KnownTopics.NONE)
                 ? List.of()
-                : topicsKnown(known, known.topics().after(after, topics()));
+                : knownTopicsRecords(known, known.topics().after(after, topics()));
     }
 
     /**
-     * Partitions that were made since the group looked the last time begin at their first record,
-     * whoever reads them, and whenever. It is no sign that somebody needs the group.
+     * Stores {@code next}, and commits offset 0 for the partitions that were created since the last
+     * update, so that no reset policy skips their records. These commits carry the time of the
+     * group's last use, so they do not extend its retention.
      */
-    private List<ShardRecord> topicsKnown(GroupImage known, KnownTopics next) {
+    private List<ShardRecord> knownTopicsRecords(GroupImage known, KnownTopics next) {
         if (next.equals(known.topics())) {
             return List.of();
         }
-        Set<TopicIdPartition> made = new HashSet<>(known.topics().madeUntil(next, topics()));
-        made.removeAll(known.partitionsWithOffsets());
+        Set<TopicIdPartition> newPartitions =
+                new HashSet<>(known.topics().madeUntil(next, topics()));
+        newPartitions.removeAll(known.partitionsWithOffsets());
         List<ShardRecord> records = new ArrayList<>();
         records.add(new TopicsKnown(known.group().id(), next));
-        if (!made.isEmpty()) {
+        if (!newPartitions.isEmpty()) {
             CommittedOffset first =
                     new CommittedOffset(
                             0,
@@ -192,14 +205,16 @@ public final class GroupDecisions {
                             "",
                             known.lastUsedMillis(),
                             OffsetAuthor.COORDINATOR.storedAt(metadataVersion()));
-            Map<TopicIdPartition, CommittedOffset> begun = new HashMap<>();
-            made.forEach(partition -> begun.put(partition, first));
-            records.add(new OffsetsCommitted(known.group().id(), begun));
+            Map<TopicIdPartition, CommittedOffset> initialOffsets = new HashMap<>();
+            newPartitions.forEach(partition -> initialOffsets.put(partition, first));
+            records.add(new OffsetsCommitted(known.group().id(), initialOffsets));
         }
         return records;
     }
 
-    /** A member joins, or says something else of itself; told what it is. */
+    /**
+     * Adds a member or updates its subscription and settings. Replies with the resulting member.
+     */
     public GroupOperation<GroupMember> join(Membership membership) {
         return new GroupOperation<>() {
             @Override
@@ -227,7 +242,10 @@ public final class GroupDecisions {
                 }
             }
 
-            /** A member that reconnects, or replaces a static one, takes nothing more. */
+            /**
+             * A member that reconnects, or replaces a static one, needs no more memory unless its
+             * subscription has changed.
+             */
             @Override
             public boolean mayGrow(ConsumerGroup group) {
                 MemberInfo info = membership.info();
@@ -258,16 +276,18 @@ public final class GroupDecisions {
     }
 
     /**
-     * Members have left, or are taken for dead (rule 2). Those that are gone already are passed
-     * over.
+     * Removes members that left or whose sessions expired (rule 2). Unknown ids are ignored.
      *
-     * @param how for people
+     * @param reason the reason, as text for operators
      */
-    public GroupOperation<Boolean> leave(String groupId, Set<String> memberIds, String how) {
-        return change(groupId, change -> memberIds.forEach(id -> change.leave(id, how)));
+    public GroupOperation<Boolean> leave(String groupId, Set<String> memberIds, String reason) {
+        return change(groupId, change -> memberIds.forEach(id -> change.leave(id, reason)));
     }
 
-    /** A member reads no more of what it was told to release in {@code version} (rule 6). */
+    /**
+     * Records that a member has stopped consuming the partitions that assignment {@code version}
+     * revoked. Only then may another member get them (rule 6).
+     */
     public GroupOperation<Boolean> released(String groupId, String memberId, int version) {
         return change(
                 groupId,
@@ -284,7 +304,7 @@ public final class GroupDecisions {
         return change(groupId, change -> {});
     }
 
-    private static GroupOperation<Boolean> change(String groupId, Consumer<GroupChange> what) {
+    private static GroupOperation<Boolean> change(String groupId, Consumer<GroupChange> mutation) {
         return new GroupOperation<>() {
             @Override
             public String groupId() {
@@ -293,7 +313,7 @@ public final class GroupDecisions {
 
             @Override
             public void addTo(GroupChange change) {
-                what.accept(change);
+                mutation.accept(change);
             }
 
             @Override
@@ -304,9 +324,10 @@ public final class GroupDecisions {
     }
 
     /**
-     * Topics have come, grown or gone (rule 10); offsets of those that are gone go too (rule 13).
+     * Updates a group after topics were created, expanded or deleted, which may start a new epoch
+     * (rule 10). Offsets belong to a topic id, so those of deleted topics are removed (rule 13).
      */
-    public GroupOperation<Boolean> topicsChanged(String groupId, Set<UUID> gone) {
+    public GroupOperation<Boolean> topicsChanged(String groupId, Set<UUID> deletedTopicIds) {
         return new GroupOperation<>() {
             @Override
             public String groupId() {
@@ -315,18 +336,18 @@ public final class GroupDecisions {
 
             @Override
             public void addTo(GroupChange change) {
-                change.topicsGone(gone); // the others are looked at whenever a change is decided
+                change.topicsGone(deletedTopicIds); // every change checks for new topics
             }
 
             @Override
             public List<ShardRecord> besides(GroupImage known) {
-                List<TopicIdPartition> lost =
+                List<TopicIdPartition> orphaned =
                         known.partitionsWithOffsets().stream()
-                                .filter(partition -> gone.contains(partition.topicId()))
+                                .filter(partition -> deletedTopicIds.contains(partition.topicId()))
                                 .toList();
-                return lost.isEmpty()
+                return orphaned.isEmpty()
                         ? List.of()
-                        : List.of(new OffsetsRemoved(groupId, Set.copyOf(lost)));
+                        : List.of(new OffsetsRemoved(groupId, Set.copyOf(orphaned)));
             }
 
             @Override
@@ -337,7 +358,9 @@ public final class GroupDecisions {
     }
 
     /**
-     * A member commits (rule 11). Each partition has an outcome of its own: empty, it was taken.
+     * Commits a member's offsets. Only a partition's owner may commit, so that a former owner
+     * cannot overwrite its successor's offset (rule 11). Replies with an error for each rejected
+     * partition, and an empty value for each accepted one.
      */
     public ShardOperation<Map<TopicIdPartition, Optional<RejectedException>>> commit(
             String groupId, String memberId, int epoch, Map<TopicIdPartition, Commit> commits) {
@@ -346,19 +369,19 @@ public final class GroupDecisions {
                     ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
                     OffsetRoom room = room(image, groupId);
                     Map<TopicIdPartition, Optional<RejectedException>> outcomes = new HashMap<>();
-                    Map<TopicIdPartition, CommittedOffset> taken = new HashMap<>();
+                    Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
                     commits.forEach(
-                            (partition, said) -> {
-                                CommittedOffset offset = said.at(nowMillis);
+                            (partition, requested) -> {
+                                CommittedOffset offset = requested.at(nowMillis);
                                 Optional<RejectedException> refusal =
                                         refusal(group, memberId, epoch, partition)
                                                 .or(() -> room.take(partition, offset));
                                 outcomes.put(partition, refusal);
                                 if (refusal.isEmpty()) {
-                                    taken.put(partition, offset);
+                                    accepted.put(partition, offset);
                                 }
                             });
-                    return new Decided<>(committed(groupId, taken), outcomes);
+                    return new Decided<>(committed(groupId, accepted), outcomes);
                 });
     }
 
@@ -367,8 +390,8 @@ public final class GroupDecisions {
     }
 
     private static List<ShardRecord> committed(
-            String groupId, Map<TopicIdPartition, CommittedOffset> taken) {
-        return taken.isEmpty() ? List.of() : List.of(new OffsetsCommitted(groupId, taken));
+            String groupId, Map<TopicIdPartition, CommittedOffset> accepted) {
+        return accepted.isEmpty() ? List.of() : List.of(new OffsetsCommitted(groupId, accepted));
     }
 
     private static Optional<RejectedException> refusal(
@@ -392,10 +415,10 @@ public final class GroupDecisions {
     }
 
     /**
-     * What is committed, without the time.
+     * An offset as a client commits it, before the coordinator adds the timestamp.
      *
      * @param offset see {@link CommittedOffset}
-     * @param leaderEpoch of the record before the offset, -1: not known
+     * @param leaderEpoch the epoch of the record before the offset, or -1 if unknown
      */
     public record Commit(long offset, int leaderEpoch, String metadata, OffsetAuthor author) {
         public Commit {
@@ -416,9 +439,10 @@ public final class GroupDecisions {
     }
 
     /**
-     * Sets offsets from outside; a group that is not there yet is made (rules 1 and 13).
+     * Sets offsets for an administrator, and creates the group if necessary (rule 1). The group
+     * must be empty, because its members would overwrite the offsets (rule 13).
      *
-     * @param validateOnly changes nothing
+     * @param validateOnly runs the checks and writes nothing
      */
     public ShardOperation<Boolean> setOffsets(
             String groupId, Map<TopicIdPartition, Commit> offsets, boolean validateOnly) {
@@ -429,8 +453,8 @@ public final class GroupDecisions {
             Map<TopicIdPartition, CommittedOffset> set = new HashMap<>();
             Set<UUID> ids = new HashSet<>();
             offsets.forEach(
-                    (partition, said) -> {
-                        CommittedOffset offset = said.at(nowMillis);
+                    (partition, requested) -> {
+                        CommittedOffset offset = requested.at(nowMillis);
                         room.take(partition, offset)
                                 .ifPresent(
                                         full -> {
@@ -442,7 +466,8 @@ public final class GroupDecisions {
             GroupImage known = image.groupOrEmpty(groupId);
             List<ShardRecord> records = new ArrayList<>();
             if (known.group() instanceof ConsumerGroup) {
-                records.addAll(topicsKnown(known, known.topics().afterOffsetsOf(ids, topics())));
+                records.addAll(
+                        knownTopicsRecords(known, known.topics().afterOffsetsOf(ids, topics())));
             }
             if (!records.isEmpty()) {
                 requireMemory(image);
@@ -455,22 +480,22 @@ public final class GroupDecisions {
         };
     }
 
-    /** Forgets offsets; told of which there were some (rule 13). */
+    /** Deletes offsets of an empty group (rule 13). Replies with the partitions that had one. */
     public ShardOperation<Set<TopicIdPartition>> deleteOffsets(
             String groupId, Set<TopicIdPartition> partitions) {
         return (image, nowMillis) -> {
             GroupImage known = existing(image, groupId);
             known.requireCommittedOffsets();
             requireEmpty(known.group());
-            Set<TopicIdPartition> there =
+            Set<TopicIdPartition> present =
                     Set.copyOf(partitions.stream().filter(known.offsets()::containsKey).toList());
             return new Decided<>(
-                    there.isEmpty() ? List.of() : List.of(new OffsetsRemoved(groupId, there)),
-                    there);
+                    present.isEmpty() ? List.of() : List.of(new OffsetsRemoved(groupId, present)),
+                    present);
         };
     }
 
-    /** A group goes, with its offsets (rules 13 and 14). */
+    /** Deletes an empty group and its offsets (rules 13 and 14). */
     public ShardOperation<Boolean> delete(String groupId) {
         return (image, nowMillis) -> {
             requireEmpty(existing(image, groupId).group());
@@ -478,14 +503,16 @@ public final class GroupDecisions {
         };
     }
 
-    /** A group goes if nobody has needed it for so long (rule 14); told whether it went. */
+    /**
+     * Deletes a group that has been unused for {@code retention} (rule 14). Replies whether it did.
+     */
     public ShardOperation<Boolean> expire(String groupId, Duration retention) {
         return (image, nowMillis) -> {
-            boolean goes =
+            boolean expired =
                     image.group(groupId)
                             .filter(group -> group.isAbandoned(retention, nowMillis))
                             .isPresent();
-            return new Decided<>(goes ? List.of(new GroupRemoved(groupId)) : List.of(), goes);
+            return new Decided<>(expired ? List.of(new GroupRemoved(groupId)) : List.of(), expired);
         };
     }
 

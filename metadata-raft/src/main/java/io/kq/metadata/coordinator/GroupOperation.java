@@ -8,20 +8,21 @@ import io.kq.metadata.shard.ShardRecord;
 import java.util.List;
 
 /**
- * Something that happens to the members of one group. All that happens to a group in one turn is
- * one change with one target (rule 3): two hundred members that join at once cost one assignment.
- * Pure.
+ * A change to the membership of one consumer group. All such operations on a group in one batch are
+ * merged into one change with one target assignment (rule 3), so two hundred members that join at
+ * once cost one assignment. Implementations change nothing but the given {@link GroupChange}.
  *
- * @param <R> what the asker is told once it is applied
+ * @param <R> the response, which is sent once the batch is applied
  */
 public interface GroupOperation<R> {
 
     String groupId();
 
     /**
-     * Adds it to what happens to the group.
+     * Adds this operation to the group's pending change.
      *
-     * @throws io.kq.protocol.RejectedException refused: it adds nothing
+     * @throws io.kq.protocol.RejectedException if the operation is rejected; it has then added
+     *     nothing
      */
     void addTo(GroupChange change);
 
@@ -37,11 +38,11 @@ public interface GroupOperation<R> {
         return false;
     }
 
-    /** What is written besides. */
+    /** Additional records to write with the membership change. */
     default List<ShardRecord> besides(GroupImage known) {
         return List.of();
     }
 
-    /** What the asker is told of the group after all changes of the turn. */
+    /** Builds the response from the group after the merged change. */
     R reply(ConsumerGroup after);
 }

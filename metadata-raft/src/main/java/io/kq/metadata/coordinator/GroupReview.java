@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Brings groups up to date with the topics, a few in each turn, so that the requests of clients are
- * decided in between. Soft state of one coordinator term; loop thread only.
+ * Brings groups up to date with the topics, a few in each batch, so that the requests of clients
+ * are decided in between. Soft state of one coordinator term; loop thread only.
  */
 final class GroupReview {
 
-    /** Each may then cost an assignment, ahead of the requests that arrive later. */
+    /** Each change may cost an assignment, ahead of the requests that arrive later. */
     private static final int CHANGES_PER_STEP_MAX = 256;
 
     private final CoordinatorPorts ports;
@@ -39,7 +39,7 @@ final class GroupReview {
         this.queue = queue;
     }
 
-    /** Adds groups, and starts with them in this turn. */
+    /** Adds groups, and starts to review them in this batch. */
     void add(List<Concerned> groups, TurnBatch batch) {
         groups.forEach(group -> due.merge(group.groupId(), group, Concerned::and));
         step(batch);
@@ -108,7 +108,10 @@ final class GroupReview {
         deferred.merge(group.groupId(), group, Concerned::and);
     }
 
-    /** Called after each turn. A step that the queue rejects is queued again by the next tick. */
+    /**
+     * Called after each batch is decided. A step that the queue rejects is queued again by the next
+     * tick.
+     */
     void queueStep() {
         if (stepQueued || due.isEmpty()) {
             return;

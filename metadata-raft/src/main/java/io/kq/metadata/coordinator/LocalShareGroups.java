@@ -28,13 +28,13 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
     public CompletableFuture<ShareHeartbeatReply> heartbeat(ShareHeartbeat heartbeat) {
         return confirmed(
                 loop.<ShareHeartbeatReply>enqueued(
-                        (tenure, reply) -> {
-                            if (tenure.isStalled()) {
+                        (coordinator, reply) -> {
+                            if (coordinator.isStalled()) {
                                 // Another coordinator may be timing it out. Here it still counts as
                                 // heard.
-                                reply.completeExceptionally(tenure.quorumLost());
+                                reply.completeExceptionally(coordinator.quorumLost());
                             }
-                            tenure.shareGroups().heartbeat(heartbeat, reply);
+                            coordinator.shareGroups().heartbeat(heartbeat, reply);
                         }));
     }
 

@@ -13,84 +13,93 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator knows of one member besides what is written: whether it is there, since when
- * it is not, and what it was told. Time is passed in. Loop thread only.
+ * The soft state of one consumer group member: its stream, its timers, and the last assignment that
+ * it was sent. None of this is replicated. Time is passed in. Loop thread only.
+ *
+ * <p>The session expires if the member stays disconnected, sends no heartbeat for its session
+ * timeout (rule 2), or does not revoke partitions within its rebalance timeout (rule 8).
  */
 final class MemberSession {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /** A dynamic member whose stream broke has so long to be back (rule 2). */
+    /** How long a dynamic member has to reconnect after its stream breaks (rule 2). */
     static final long GRACE_NANOS = 1_000 * NANOS_PER_MILLI;
 
-    private static final int TOLD_NOTHING = -1;
+    private static final int NO_VERSION = -1;
 
     final String groupId;
     final String memberId;
     private MemberInfo info;
     private @Nullable MemberStream stream;
-    private long heardNanos;
 
-    /** How long it may be without a stream. */
-    private long absenceNanos;
+    /** The start of the session timer: the last message, or the last connect or disconnect. */
+    private long lastHeartbeatNanos;
 
-    /** Joins of it that are being written: a busy coordinator takes longer than the grace. */
-    private int joining;
+    /** How long the member may be without a stream before its session expires. */
+    private long disconnectTimeoutNanos;
 
-    private int toldVersion = TOLD_NOTHING;
+    /**
+     * The member's joins that await their commit. They suspend the disconnect timer, because a busy
+     * coordinator can take longer than the grace period.
+     */
+    private int pendingJoins;
+
+    private int sentVersion = NO_VERSION;
 
     /** The partitions that its last assignment marked as having a pending offset. */
-    private Set<TopicIdPartition> toldPending = Set.of();
+    private Set<TopicIdPartition> sentPending = Set.of();
 
-    /** Since when it has had something to release; null: it has not. */
+    /** Since when the member has had partitions to revoke; null if it has none. */
     private @Nullable Long revokingSinceNanos;
 
-    /** It is being removed: nothing more is decided about it. */
+    /** Whether the expiry has been reported, and the member's removal is in progress. */
     private boolean leaving;
 
     /**
-     * Of a member that this coordinator has not heard yet: it has its session timeout (rule 16).
+     * Creates a session without a stream. The member has its whole session timeout to connect, so
+     * that a coordinator failover removes nobody (rule 16).
      */
     MemberSession(String groupId, GroupMember member, long nowNanos) {
         this.groupId = groupId;
         this.memberId = member.id();
         this.info = member.info();
-        this.heardNanos = nowNanos;
-        this.absenceNanos = sessionNanos();
+        this.lastHeartbeatNanos = nowNanos;
+        this.disconnectTimeoutNanos = sessionNanos();
     }
 
     private long sessionNanos() {
         return info.timeouts().sessionMillis() * NANOS_PER_MILLI;
     }
 
-    /** It is here by {@code next}; answers the stream that it had before. */
+    /** Attaches the member's stream, and returns the stream that this replaces, if any. */
     Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNanos) {
         MemberStream old = stream;
         stream = next;
         info = member.info();
-        heardNanos = nowNanos;
-        toldVersion = TOLD_NOTHING;
-        leaving = false; // by its own UUID it may be a member again after it was removed
+        lastHeartbeatNanos = nowNanos;
+        sentVersion = NO_VERSION;
+        leaving = false; // a removed member can rejoin with the same UUID
         return old == next ? Optional.empty() : Optional.ofNullable(old);
     }
 
-    /** It has said that it is back. */
+    /** Suspends the disconnect timer until the matching {@link #joinDone}. */
     void joins() {
-        joining++;
+        pendingJoins++;
     }
 
     void joinDone(long nowNanos) {
-        if (joining > 0 && --joining == 0 && stream == null) {
-            heardNanos = nowNanos;
+        if (pendingJoins > 0 && --pendingJoins == 0 && stream == null) {
+            lastHeartbeatNanos = nowNanos;
         }
     }
 
-    /** Its stream is gone; of no effect if it has another one by now. */
-    void detach(MemberStream gone, long nowNanos) {
-        if (stream == gone) {
+    /** Starts the disconnect timer, unless the member has another stream by now. */
+    void detach(MemberStream closed, long nowNanos) {
+        if (stream == closed) {
             stream = null;
-            heardNanos = nowNanos;
-            absenceNanos = info.isStatic() ? sessionNanos() : GRACE_NANOS;
+            lastHeartbeatNanos = nowNanos;
+            disconnectTimeoutNanos = info.isStatic() ? sessionNanos() : GRACE_NANOS;
         }
     }
 
@@ -103,10 +112,13 @@ final class MemberSession {
     }
 
     void heard(long nowNanos) {
-        heardNanos = nowNanos;
+        lastHeartbeatNanos = nowNanos;
     }
 
-    /** Tells it what is new to it. */
+    /**
+     * Updates the revocation timer, and sends the assignment if it has a new version or one of its
+     * pending offsets has been resolved.
+     */
     void tell(GroupImage group, GroupMember member, long nowNanos) {
         info = member.info();
         if (member.revoking().isEmpty()) {
@@ -114,12 +126,12 @@ final class MemberSession {
         } else if (revokingSinceNanos == null) {
             revokingSinceNanos = nowNanos;
         }
-        MemberStream present = stream;
+        MemberStream currentStream = stream;
         Set<TopicIdPartition> pending = group.pending().partitions();
-        if (present != null
-                && (toldVersion != member.version() || !pending.containsAll(toldPending))) {
-            toldVersion = member.version();
-            toldPending =
+        if (currentStream != null
+                && (sentVersion != member.version() || !pending.containsAll(sentPending))) {
+            sentVersion = member.version();
+            sentPending =
                     pending.stream()
                             .filter(partition -> member.assigned().containsKey(partition))
                             .collect(Collectors.toUnmodifiableSet());
@@ -130,20 +142,20 @@ final class MemberSession {
                     committed.put(partition, offset);
                 }
             }
-            present.assignment(member, committed, toldPending);
+            currentStream.assignment(member, committed, sentPending);
         }
     }
 
     /** A classic member has fetched this version of its assignment. */
     void synced(int version) {
-        toldVersion = version;
+        sentVersion = version;
     }
 
     boolean hasSynced(int version) {
-        return toldVersion == version;
+        return sentVersion == version;
     }
 
-    /** Why it is taken for dead now, if it is; said once. */
+    /** Returns the reason if the session has expired. Each expiry is reported only once. */
     Optional<String> death(long nowNanos) {
         if (leaving) {
             return Optional.empty();
@@ -154,16 +166,17 @@ final class MemberSession {
     }
 
     private Optional<String> cause(long nowNanos) {
-        long silent = nowNanos - heardNanos;
-        if (stream == null && joining == 0 && silent >= absenceNanos) {
-            return Optional.of("was disconnected for " + absenceNanos / NANOS_PER_MILLI + " ms");
+        long silentNanos = nowNanos - lastHeartbeatNanos;
+        if (stream == null && pendingJoins == 0 && silentNanos >= disconnectTimeoutNanos) {
+            return Optional.of(
+                    "was disconnected for " + disconnectTimeoutNanos / NANOS_PER_MILLI + " ms");
         }
-        if (silent >= sessionNanos()) {
+        if (silentNanos >= sessionNanos()) {
             return Optional.of("sent no heartbeat for " + info.timeouts().sessionMillis() + " ms");
         }
         Long since = revokingSinceNanos;
-        long patience = info.timeouts().rebalanceMillis() * NANOS_PER_MILLI;
-        return since != null && nowNanos - since >= patience
+        long rebalanceTimeoutNanos = info.timeouts().rebalanceMillis() * NANOS_PER_MILLI;
+        return since != null && nowNanos - since >= rebalanceTimeoutNanos
                 ? Optional.of(
                         "did not release partitions for "
                                 + info.timeouts().rebalanceMillis()
@@ -173,9 +186,12 @@ final class MemberSession {
 
     /** When {@link #death} reports a cause, unless the session changes before. */
     long expiryNanos() {
-        boolean absent = stream == null && joining == 0;
+        boolean disconnected = stream == null && pendingJoins == 0;
         long expiry =
-                heardNanos + (absent ? Math.min(absenceNanos, sessionNanos()) : sessionNanos());
+                lastHeartbeatNanos
+                        + (disconnected
+                                ? Math.min(disconnectTimeoutNanos, sessionNanos())
+                                : sessionNanos());
         Long since = revokingSinceNanos;
         if (since == null) {
             return expiry;
@@ -184,11 +200,12 @@ final class MemberSession {
         return revokedBy - expiry < 0 ? revokedBy : expiry;
     }
 
-    /** Whether it is silent, or overdue with a release. */
+    /** Whether the member's heartbeats or its revocation are overdue. */
     boolean isStalled(long nowNanos) {
         Long since = revokingSinceNanos;
         return GroupActivity.isSilent(
-                        (nowNanos - heardNanos) / NANOS_PER_MILLI, info.timeouts().sessionMillis())
+                        (nowNanos - lastHeartbeatNanos) / NANOS_PER_MILLI,
+                        info.timeouts().sessionMillis())
                 || (since != null && GroupActivity.isOverdue((nowNanos - since) / NANOS_PER_MILLI));
     }
 
@@ -196,16 +213,16 @@ final class MemberSession {
         return leaving;
     }
 
-    /** It was silent for so much less. */
+    /** Extends the timers by the length of a coordinator pause. */
     void forgive(long nanos) {
-        heardNanos += nanos;
+        lastHeartbeatNanos += nanos;
         Long since = revokingSinceNanos;
         if (since != null) {
             revokingSinceNanos = since + nanos;
         }
     }
 
-    /** It is not being removed after all. */
+    /** Cancels a removal that failed, so that the expiry is reported again. */
     void spare() {
         leaving = false;
     }

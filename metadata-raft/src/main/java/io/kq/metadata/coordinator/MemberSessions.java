@@ -15,8 +15,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members that a coordinator speaks with, from when it was ready to when it lost its
- * leadership: soft state, made anew by the next one out of what is written. Loop thread only.
+ * The sessions of all consumer group members in a shard. It sends committed assignments to their
+ * streams, and finds the sessions that have expired. This is soft state, which each new coordinator
+ * rebuilds from the committed image. Loop thread only.
  */
 final class MemberSessions {
 
@@ -28,7 +29,7 @@ final class MemberSessions {
     /** Invariant: each session that is not leaving is due at its expiry or earlier. */
     private final Deadlines<MemberSession> deadlines = new Deadlines<>();
 
-    /** All members that are written, none of them heard yet. */
+    /** Creates a session without a stream for every member in {@code image}. */
     MemberSessions(ShardImage image, long nowNanos) {
         for (GroupImage known : image.groups().values()) {
             known.ifConsumer()
@@ -49,11 +50,14 @@ final class MemberSessions {
     private void put(MemberSession session) {
         groups.computeIfAbsent(session.groupId, id -> new TreeMap<>())
                 .put(session.memberId, session);
-        watch(session);
+        scheduleCheck(session);
     }
 
-    /** Follows every change that may bring a session's expiry forward. */
-    private void watch(MemberSession session) {
+    /**
+     * Schedules the expiry check. Must follow every change that may bring a session's expiry
+     * forward.
+     */
+    private void scheduleCheck(MemberSession session) {
         if (!session.isLeaving()) {
             deadlines.checkBy(session, session.expiryNanos());
         }
@@ -64,7 +68,10 @@ final class MemberSessions {
         return members == null ? null : members.get(memberId);
     }
 
-    /** Somebody joins, perhaps a member that comes back: until it is written that one is here. */
+    /**
+     * Notes a queued join, so that a reconnecting member does not expire while it awaits the
+     * commit.
+     */
     void joins(Membership membership) {
         MemberSession session = get(membership.groupId(), membership.memberId());
         if (session != null) {
@@ -72,16 +79,16 @@ final class MemberSessions {
         }
     }
 
-    /** The join is written, or refused. */
+    /** Notes that a join was committed or rejected. */
     void joinDone(Membership membership, long nowNanos) {
         MemberSession session = get(membership.groupId(), membership.memberId());
         if (session != null) {
             session.joinDone(nowNanos);
-            watch(session);
+            scheduleCheck(session);
         }
     }
 
-    /** A member that is written is here by {@code stream}. */
+    /** Attaches {@code stream} to a committed member, and fences the member's previous stream. */
     void attach(String groupId, GroupMember member, MemberStream stream, long nowNanos) {
         MemberSession session = get(groupId, member.id());
         if (session == null) {
@@ -95,7 +102,7 @@ final class MemberSessions {
                             old.fenced(CoordinatorRefusals.replaced(member.id()));
                         });
         byStream.put(stream, session);
-        watch(session);
+        scheduleCheck(session);
         stream.joined(member);
         if (!stream.isOpen()) {
             broken(stream, nowNanos);
@@ -107,7 +114,7 @@ final class MemberSessions {
         return Optional.ofNullable(get(groupId, memberId));
     }
 
-    /** The member that calls by {@code stream}. */
+    /** The session that {@code stream} is attached to. */
     Optional<MemberSession> of(MemberStream stream) {
         return Optional.ofNullable(byStream.get(stream));
     }
@@ -118,25 +125,25 @@ final class MemberSessions {
 
     void heard(MemberSession session, long nowNanos) {
         session.heard(nowNanos);
-        watch(session);
+        scheduleCheck(session);
     }
 
     /**
-     * The same, and it wants to hear that somebody is here: also while its join is being written.
-     * Taken for silent then, a busy coordinator would be left by all who join, and busier with
-     * their next joins.
+     * Records a heartbeat and responds to it, even while the member's join awaits its commit.
+     * Otherwise joining members would give up on a busy coordinator, and add to its load by joining
+     * again.
      */
     void beaten(MemberStream stream, long nowNanos) {
         heard(stream, nowNanos);
         stream.alive();
     }
 
-    /** It could not be removed: it will be named again. */
+    /** Cancels a removal that failed, so that {@link #deaths} reports the member again. */
     void spare(Death death) {
         MemberSession session = get(death.groupId(), death.memberId());
         if (session != null) {
             session.spare();
-            watch(session);
+            scheduleCheck(session);
         }
     }
 
@@ -144,11 +151,14 @@ final class MemberSessions {
         MemberSession session = byStream.remove(stream);
         if (session != null) {
             session.detach(stream, nowNanos);
-            watch(session);
+            scheduleCheck(session);
         }
     }
 
-    /** Tells members of {@code groupId} what is new to them: what is written is the truth. */
+    /**
+     * Reconciles a group's sessions with the committed image: sends changed assignments, and fences
+     * the streams of removed members.
+     */
     void tell(String groupId, ShardImage image, long nowNanos) {
         GroupImage known = image.groupOrEmpty(groupId);
         ConsumerGroup group = known.ifConsumer().orElseGet(() -> ConsumerGroup.empty(groupId));
@@ -167,7 +177,7 @@ final class MemberSessions {
             Optional<GroupMember> member = group.member(session.memberId);
             if (member.isPresent()) {
                 session.tell(known, member.get(), nowNanos);
-                watch(session);
+                scheduleCheck(session);
             } else {
                 members.remove(session.memberId);
                 deadlines.remove(session);
@@ -194,25 +204,24 @@ final class MemberSessions {
         return new GroupActivity(groups.size(), stalled);
     }
 
-    /** Whether there is no member. */
     boolean isEmpty() {
         return groups.isEmpty();
     }
 
-    /** Nobody is counted as silent for this time. */
+    /** Extends the timers of all sessions by the length of a coordinator pause. */
     void forgive(long nanos) {
         groups.values()
                 .forEach(members -> members.values().forEach(session -> session.forgive(nanos)));
     }
 
     /**
-     * One that is to be removed.
+     * A member whose session has expired.
      *
-     * @param cause for people
+     * @param cause the reason, as text for operators
      */
     record Death(String groupId, String memberId, String cause) {}
 
-    /** Those that have to be taken for dead now; each is named once. */
+    /** Returns the members whose sessions have expired. Each expiry is reported only once. */
     Collection<Death> deaths(long nowNanos) {
         List<Death> deaths = new ArrayList<>();
         for (MemberSession session : deadlines.takeDue(nowNanos)) {
@@ -221,7 +230,7 @@ final class MemberSessions {
                             cause ->
                                     deaths.add(
                                             new Death(session.groupId, session.memberId, cause)));
-            watch(session);
+            scheduleCheck(session);
         }
         return deaths;
     }
@@ -231,12 +240,15 @@ final class MemberSessions {
         return deadlines.checkCount();
     }
 
-    /** Nobody is a member here any more: another coordinator is at work, or will be. */
-    void end(RejectedException why) {
+    /**
+     * Drops all sessions and closes their streams, so that the members look for the next
+     * coordinator.
+     */
+    void end(RejectedException error) {
         List<MemberStream> streams = List.copyOf(byStream.keySet());
         byStream.clear();
         groups.clear();
         deadlines.clear();
-        streams.forEach(stream -> stream.fenced(why));
+        streams.forEach(stream -> stream.fenced(error));
     }
 }

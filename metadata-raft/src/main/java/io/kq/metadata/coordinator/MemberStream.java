@@ -8,10 +8,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** What a member is told, over whatever it called by. On the coordinator's loop; never blocks. */
+/**
+ * The coordinator's channel to one consumer group member, independent of the transport. Its methods
+ * run on the coordinator's loop unless noted, and must not block.
+ */
 public interface MemberStream {
 
-    /** Whether it can be told anything. Any thread. */
+    /** Whether the member can still receive messages. Any thread. */
     boolean isOpen();
 
     /** The shortest time between two target assignments that this member asks for. Any thread. */
@@ -19,24 +22,30 @@ public interface MemberStream {
         return Duration.ZERO;
     }
 
-    /** It is a member. The first word; again after each other subscription. */
+    /**
+     * Confirms a join. It precedes the assignments, and is repeated after each subscription change.
+     */
     void joined(GroupMember member);
 
     /**
-     * What it may read and what it has to release, whole: it counts until the next one.
+     * Sends the member's complete assignment, with the partitions to revoke. It replaces the
+     * previous one.
      *
-     * @param committed where the group has come to in what it may read
-     * @param pending its partitions whose offset a transaction may replace; the assignment is
-     *     repeated when one becomes stable
+     * @param committed the committed offsets of the assigned partitions
+     * @param pending the assigned partitions whose offset a transaction may replace; the assignment
+     *     is repeated when one becomes stable
      */
     void assignment(
             GroupMember member,
             Map<TopicIdPartition, CommittedOffset> committed,
             Set<TopicIdPartition> pending);
 
-    /** Answers a sign of life. */
+    /** Responds to a heartbeat. */
     void alive();
 
-    /** It is no member any more, or not by this stream, or not here. The last word. */
-    void fenced(RejectedException why);
+    /**
+     * Ends the stream with an error: the join failed, the member was removed or has a newer stream,
+     * or this node is no longer the coordinator.
+     */
+    void fenced(RejectedException error);
 }

@@ -3,10 +3,12 @@ package io.kq.metadata.coordinator;
 import io.kq.metadata.group.MemberInfo;
 
 /**
- * Who wants to be a member of which group.
+ * A request to join a consumer group.
  *
- * @param known it says that it is one already: then it is refused if it is not (rule 4)
- * @param resetsOffsets its client's reset policy applies to new partitions too (rule 19)
+ * @param known the client claims to be a member already. If it was removed, the join is rejected,
+ *     so that it learns that it has lost its partitions (rule 4)
+ * @param resetsOffsets the client's offset reset policy also applies to new partitions, which
+ *     otherwise start at offset 0 (rule 19)
  */
 public record Membership(
         String groupId, String memberId, boolean known, MemberInfo info, boolean resetsOffsets) {

@@ -11,9 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the committed offsets of a shard may still take of its voters' memory, while those of one
- * group are judged. Who commits may say 4 KiB of each partition of each group. Whoever takes no
- * more than before always goes on. Single thread, single use.
+ * Checks the offsets of one operation against the shard's memory limit for committed offsets. The
+ * limit is needed because a client may store 4 KiB of metadata for each partition of each group. A
+ * commit that needs no more memory than the offset it replaces is always accepted, so existing
+ * consumers keep working (rule 14). Single thread, single use.
  */
 final class OffsetRoom {
 
@@ -26,7 +27,10 @@ final class OffsetRoom {
 
     private long addedBytes;
 
-    /** Commits of the same turn are not in {@code image} yet: they are bounded by its entry. */
+    /**
+     * Earlier commits of the same batch may be missing from {@code image}. The size limit of a
+     * batch bounds the resulting excess.
+     */
     OffsetRoom(ShardImage image, String groupId, ShardLimits limits) {
         this.group = image.groupOrEmpty(groupId);
         // Every path that stores an offset asks for room first.
@@ -42,14 +46,14 @@ final class OffsetRoom {
         return bytesMax;
     }
 
-    /** Takes the room that it needs; answers why not, if there is none. */
+    /** Reserves the memory for an offset, or returns the error if the limit would be exceeded. */
     Optional<RejectedException> take(TopicIdPartition partition, CommittedOffset next) {
         CommittedOffset known = group.offsets().get(partition);
-        long more = next.heldBytes() - (known == null ? 0 : known.heldBytes());
-        if (more > 0 && addedBytes + more > bytesMax() - usage.used()) {
+        long growth = next.heldBytes() - (known == null ? 0 : known.heldBytes());
+        if (growth > 0 && addedBytes + growth > bytesMax() - usage.used()) {
             return Optional.of(CoordinatorRefusals.tooManyOffsets(bytesMax()));
         }
-        addedBytes += more;
+        addedBytes += growth;
         return Optional.empty();
     }
 

@@ -30,8 +30,8 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
     public CompletableFuture<Void> write(List<GroupPositions> groups, CoordinatorLoop loop) {
         CompletableFuture<Boolean> written =
                 loop.<Boolean>enqueued(
-                        (tenure, reply) -> {
-                            tenure.topicSweep().expect(id);
+                        (coordinator, reply) -> {
+                            coordinator.topicSweep().expect(id);
                             reply.complete(true);
                         });
         return written.thenCompose(

@@ -64,7 +64,7 @@ public record ShardLimits(
         return heap.limit(store.used(), store.limit(), 1);
     }
 
-    /** The same for existing clients, which may exceed it by 1 / {@code excessFraction}. */
+    /** A store's limit for existing clients, which may exceed it by 1 / {@code excessFraction}. */
     long limitWithReserve(Usage store, int excessFraction) {
         long excess = Math.min(store.limit() / excessFraction, Long.MAX_VALUE - store.limit());
         return heap.withReserve().limit(store.used(), store.limit() + excess, 1);

@@ -6,25 +6,26 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Something that a coordinator is asked to do: decides what is to be written, on what is committed
- * and what was decided before it in the same turn. Pure.
+ * A request to a coordinator. It computes records and a response from the committed state plus the
+ * earlier decisions of the same batch. {@link #decide} runs on the coordinator's loop and must have
+ * no side effects, because it is repeated if its records do not fit the batch.
  *
- * @param <R> what the asker is told once it is applied
+ * @param <R> the response, which is sent once the batch is applied
  */
 @FunctionalInterface
 public interface ShardOperation<R> {
 
     /**
-     * Decides it.
+     * Computes the records and the response.
      *
-     * @param nowMillis wall clock, the same for all of a turn
-     * @throws io.kq.protocol.RejectedException refused: nothing is written
+     * @param nowMillis the wall-clock time, which is the same for a whole batch
+     * @throws io.kq.protocol.RejectedException if the operation is rejected; nothing is written
      */
     Decided<R> decide(ShardImage image, long nowMillis);
 
     /**
-     * Whether it may be decided before changes of members that were asked for earlier in the same
-     * turn: then those stay one change.
+     * Whether this operation may overtake earlier membership changes of the same batch. Those can
+     * then still be merged with later ones into one assignment.
      */
     default boolean standsBeside() {
         return false;
@@ -46,7 +47,7 @@ public interface ShardOperation<R> {
     /** The decision's log entry is applied, or it needed none. */
     default void onCommitted(R reply) {}
 
-    /** The same, decided beside changes of members. */
+    /** Wraps an operation so that it may overtake membership changes; see {@link #standsBeside}. */
     static <R> ShardOperation<R> beside(ShardOperation<R> operation) {
         return new ShardOperation<>() {
             @Override
@@ -62,11 +63,12 @@ public interface ShardOperation<R> {
     }
 
     /**
-     * What it was decided to be.
+     * The result of an operation.
      *
-     * @param records its whole effect; empty: it changes nothing
-     * @param confirmed answered only when an entry was committed after it was asked: without one a
-     *     coordinator that was replaced and does not know it would tell of what is not so any more
+     * @param records its whole effect; empty if it changes nothing
+     * @param confirmed whether the response waits for a log entry even without records. The entry
+     *     proves that this node still leads; a deposed coordinator could otherwise respond from
+     *     stale state
      */
     record Decided<R>(List<ShardRecord> records, R reply, boolean confirmed) {
         public Decided {
@@ -78,8 +80,8 @@ public interface ShardOperation<R> {
         }
     }
 
-    /** Reads what is committed, and is sure that it is. */
-    static <R> ShardOperation<R> read(Function<ShardImage, R> question) {
-        return (image, nowMillis) -> new Decided<>(List.of(), question.apply(image), true);
+    /** A linearizable read, whose response waits until a log entry has confirmed the leadership. */
+    static <R> ShardOperation<R> read(Function<ShardImage, R> query) {
+        return (image, nowMillis) -> new Decided<>(List.of(), query.apply(image), true);
     }
 }

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The soft state and timers of one kind of thing that a shard coordinates, for one coordinator
- * term. The term calls all of its services at each of these points. Loop thread only.
+ * The soft state and timers of one part of a coordinator: consumer groups, classic groups, share
+ * groups or transactions. It lives as long as its {@link CoordinatorTenure}, which calls each of
+ * these methods on all of its services. Loop thread only.
  */
 interface ShardService {
     /** Runs the timers: about every second, or every 100 ms while one {@link #needsFastTicks}. */
@@ -18,18 +19,18 @@ interface ShardService {
         return false;
     }
 
-    /** The coordinator was paused for this long, and could not hear its clients. */
+    /** Extends the timers after the coordinator was paused for this long and read no heartbeats. */
     default void forgive(long nanos) {}
 
     /** An entry is applied, and its requests are about to be answered. */
     default void onCommitted(List<ShardRecord> records, ShardImage image) {}
 
-    /** Its requests are answered. It changed the members or offsets of these groups. */
+    /** The entry's responses are sent. It changed the members or offsets of these groups. */
     default void onAnswered(Set<String> groupIds, ShardImage image) {}
 
     /** The term is over, and its queued operations are about to fail. */
-    default void onEnding(RejectedException why) {}
+    default void onEnding(RejectedException error) {}
 
-    /** They have failed. The outcome of what is still waiting is unknown. */
-    default void end(RejectedException why) {}
+    /** The queued operations have failed. The outcome of requests that still wait is unknown. */
+    default void end(RejectedException error) {}
 }

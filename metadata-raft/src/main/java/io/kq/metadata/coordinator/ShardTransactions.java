@@ -54,7 +54,7 @@ final class ShardTransactions implements ShardService {
     private final FirstWrites firstWrites;
     private long sweptNanos;
 
-    /** Since the last sweep. */
+    /** Whether a rejection at the memory limit was logged since the last sweep. */
     private boolean limitLogged;
 
     /** Takes over the transactions in {@code image}. */
@@ -96,7 +96,10 @@ final class ShardTransactions implements ShardService {
         completions.follow(transaction);
     }
 
-    /** A release counts only with a log entry: a successor would not have held its markers. */
+    /**
+     * Runs one step of a restore point's cut. A release waits for a log entry that confirms the
+     * leadership, because a successor would not have held back the commit markers.
+     */
     CompletableFuture<Set<String>> cut(CutStep step) {
         CompletableFuture<Set<String>> taken = completions.gate().take(step);
         return step.phase() == CutStep.Phase.RELEASE

@@ -75,10 +75,11 @@ final class TopicSweep {
     }
 
     /**
-     * A group that may have to change.
+     * A group that a change of topics may affect.
      *
-     * @param gone those of its topics that are gone for good
-     * @param certain otherwise its subscriptions have to be compared with the topics first
+     * @param gone the ids of its topics that were deleted
+     * @param certain whether it needs an update in any case; otherwise its subscriptions are
+     *     compared with the topics first
      */
     record Concerned(String groupId, Set<UUID> gone, boolean certain) {
         Concerned {
@@ -93,18 +94,18 @@ final class TopicSweep {
     }
 
     /**
-     * After a change of topics: {@code changed} are new or have grown, {@code removed} are gone. No
-     * pattern is matched here.
+     * Selects the groups to review after {@code changed} topics were created or expanded, and
+     * {@code removed} ones deleted. No pattern is matched here.
      */
     static List<Concerned> changed(ShardImage image, TopicIndex changed, Set<UUID> removed) {
         return concerned(
                 image,
                 removed,
                 consumer(group -> !Collections.disjoint(group.partitionCounts().keySet(), removed)),
-                known -> !changed.byName().isEmpty() && mayWant(known, changed));
+                known -> !changed.byName().isEmpty() && maySubscribeTo(known, changed));
     }
 
-    private static boolean mayWant(GroupImage known, TopicIndex changed) {
+    private static boolean maySubscribeTo(GroupImage known, TopicIndex changed) {
         Predicate<String> isChanged = changed.byName()::containsKey;
         return !known.topics().patterns().isEmpty()
                 || known.topics().names().stream().anyMatch(isChanged)
@@ -119,12 +120,12 @@ final class TopicSweep {
                                                 || one.topicNames().stream().anyMatch(isChanged));
     }
 
-    /** After a change of ACLs. */
+    /** Selects the groups to review after a change of ACLs. */
     static List<Concerned> aclsChanged(ShardImage image) {
         return concerned(image, Set.of(), consumer(ConsumerGroup::dependsOnAcls), known -> false);
     }
 
-    /** From time to time: whatever was missed. */
+    /** Selects the groups for the periodic review, which finds changes that were missed. */
     List<Concerned> sweep(ShardImage image, TopicIndex topics) {
         if (termPublished) {
             created.addAll(knownTopics(inherited));

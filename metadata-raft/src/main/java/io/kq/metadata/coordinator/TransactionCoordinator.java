@@ -40,14 +40,15 @@ public final class TransactionCoordinator {
      * markers.
      */
     public CompletableFuture<TransactionStatus> submit(String id, TransactionRequest request) {
-        return call(tenure -> tenure.transactions().handle(id, request));
+        return call(coordinator -> coordinator.transactions().handle(id, request));
     }
 
     /**
-     * The same for a partition whose log has all the producer's recent markers. If it is in the
-     * transaction, it needs no log entry, although this coordinator may be deposed and the
-     * transaction over: it rejects the write if it has the marker of that transaction number. A
-     * producer has no such check, so its own requests must use {@link #submit}.
+     * Adds a partition on behalf of its leader, whose log has all the producer's recent markers. A
+     * partition that is in the transaction already needs no log entry. This coordinator may be
+     * deposed and the transaction over, but that is safe: the partition rejects the write if it has
+     * the marker of that transaction number. A producer has no such check, so its own requests must
+     * use {@link #submit}.
      */
     public CompletableFuture<TransactionStatus> enlist(String id, TransactionRequest.Add add) {
         Optional<TransactionStatus> open =
@@ -68,19 +69,21 @@ public final class TransactionCoordinator {
 
     /** Takes part in the cut of a restore point. */
     public CompletableFuture<Set<String>> cut(CutStep step) {
-        return call(tenure -> tenure.transactions().cut(step));
+        return call(coordinator -> coordinator.transactions().cut(step));
     }
 
     /** Empty if the id does not exist. */
     public CompletableFuture<Optional<Transaction>> describe(String id) {
         return call(
-                tenure ->
-                        tenure.run(
+                coordinator ->
+                        coordinator.run(
                                 ShardOperation.read(
                                         image ->
                                                 image.transactions()
                                                         .get(id)
-                                                        .map(tenure.transactions()::current))));
+                                                        .map(
+                                                                coordinator.transactions()
+                                                                        ::current))));
     }
 
     /**
@@ -90,13 +93,13 @@ public final class TransactionCoordinator {
      */
     public CompletableFuture<List<Transaction>> list(String afterId, int limit) {
         return call(
-                tenure ->
-                        tenure.run(
+                coordinator ->
+                        coordinator.run(
                                 ShardOperation.read(
                                         image ->
                                                 page(
                                                         image,
-                                                        tenure.transactions(),
+                                                        coordinator.transactions(),
                                                         afterId,
                                                         limit))));
     }
@@ -122,20 +125,20 @@ public final class TransactionCoordinator {
      */
     public CompletableFuture<CommitOutcome> commitOffsets(
             TransactionalOffsets offsets, Supplier<CompletableFuture<TransactionKey>> enlist) {
-        return call(tenure -> tenure.pendingOffsets().commit(offsets, enlist));
+        return call(coordinator -> coordinator.pendingOffsets().commit(offsets, enlist));
     }
 
     /** Commits or drops the transaction's pending offsets in a group of this shard. Idempotent. */
     public CompletableFuture<Void> writeMarker(String groupId, Marker marker) {
-        return call(tenure -> tenure.pendingOffsets().resolve(groupId, marker))
+        return call(coordinator -> coordinator.pendingOffsets().resolve(groupId, marker))
                 .thenAccept(found -> {});
     }
 
     private <R> CompletableFuture<R> call(Function<CoordinatorTenure, CompletableFuture<R>> work) {
         return loop.enqueued(
-                (tenure, reply) -> {
+                (coordinator, reply) -> {
                     var unused =
-                            work.apply(tenure)
+                            work.apply(coordinator)
                                     .whenComplete(
                                             (value, failure) -> {
                                                 if (failure == null) {

@@ -28,17 +28,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * What a turn decides: the records of one entry, and the answers that wait for it. Loop thread
- * only, single use.
+ * Builds one batch: decides operations in order, and collects the records of one log entry and the
+ * responses that wait for its commit. Loop thread only, single use.
+ *
+ * <p>A {@link ShardOperation} is decided when it is added. The {@link GroupOperation}s of a group
+ * are collected and decided together, so they cost one epoch and one assignment (rule 3).
+ * Operations that do not fit are postponed to the next batch.
  *
  * <p>Invariants of a consumer group, checked before its records are written: a change raises its
  * epoch by at most one, and leaves no partition with two owners (G1).
  */
 final class TurnBatch {
 
-    /** Less than half of what Raft takes, so that no estimate comes near it. */
+    /** The limit of a batch's estimated size. It leaves a margin below the largest Raft entry. */
     static final long BYTES_MAX = 3 << 19;
 
+    /** A batch of this size takes no further operations from the queue. */
     private static final long BYTES_FULL = 1 << 19;
 
     private final GroupDecisions decisions;
@@ -46,36 +51,42 @@ final class TurnBatch {
     private final Clock clock;
     private final long nowMillis;
     private final ShardImage before;
-    private ShardImage scratch;
+
+    /** The committed image plus the first {@link #appliedCount} records of this batch. */
+    private ShardImage workingImage;
+
     private final EntryRecords records = new EntryRecords();
-    private final List<Runnable> answers = new ArrayList<>();
+    private final List<Runnable> responses = new ArrayList<>();
     private final List<CompletableFuture<?>> waiting = new ArrayList<>();
-    private final Map<String, Pending> changes = new LinkedHashMap<>();
+    private final Map<String, PendingChange> changes = new LinkedHashMap<>();
     private final List<Postponed> postponed = new ArrayList<>();
 
     /**
-     * How many records {@link #scratch} has; commits, the most frequent, need none but their own.
+     * How many records {@link #workingImage} includes. Offset commits, the most frequent
+     * operations, do not advance it, because they do not depend on each other.
      */
-    private int seen;
+    private int appliedCount;
 
-    private boolean confirmed;
+    /** Whether a response needs a committed entry as proof that this node still leads. */
+    private boolean needsConfirmation;
+
     private int partialCount;
 
-    /** Whoever waits for a change, and how it is told of the group afterwards. */
-    private record Reply(CompletableFuture<?> future, Consumer<ConsumerGroup> done) {}
+    /** A caller's future, and the callback that completes it from the changed group. */
+    private record Reply(CompletableFuture<?> future, Consumer<ConsumerGroup> onChanged) {}
 
-    /** An operation that this entry had no room for: the next turn is to begin with it. */
+    /** An operation that did not fit this batch. It returns to the head of the queue. */
     record Postponed(Consumer<TurnBatch> operation, CompletableFuture<?> reply) {}
 
-    /** What happens to one group's members, not decided yet. */
-    private static final class Pending {
+    /** The membership changes of one group that are collected but not decided yet. */
+    private static final class PendingChange {
         private final GroupImage known;
         private final GroupChange change;
         private final List<ShardRecord> besides = new ArrayList<>();
         private final List<Reply> replies = new ArrayList<>();
-        private final List<Postponed> words = new ArrayList<>();
+        private final List<Postponed> retries = new ArrayList<>();
 
-        Pending(GroupImage known) {
+        PendingChange(GroupImage known) {
             this.known = known;
             this.change = new GroupChange(known.consumerGroup());
         }
@@ -89,13 +100,15 @@ final class TurnBatch {
             long nowMillis) {
         this.clock = clock;
         this.before = committed;
-        this.scratch = committed;
+        this.workingImage = committed;
         this.decisions = decisions;
         this.pacing = pacing;
         this.nowMillis = nowMillis;
     }
 
-    /** Decides, or adds to what is decided at the end of the turn. */
+    /**
+     * Decides the operation, after the collected membership changes unless it may overtake them.
+     */
     <R> void add(ShardOperation<R> operation, CompletableFuture<R> reply) {
         waiting.add(reply);
         if (operation.isPartial()) {
@@ -106,32 +119,32 @@ final class TurnBatch {
         } else {
             decideChanges();
             if (!postponed.isEmpty()) {
-                // It must not overtake them.
+                // It must not overtake the postponed operations.
                 postponed.add(new Postponed(next -> next.add(operation, reply), reply));
                 return;
             }
-            catchUp();
+            updateWorkingImage();
             decide(operation, reply);
-            // A later commit of this turn must see a member that was fenced, or a deleted group.
-            catchUp();
+            // A later commit of this batch must see a member that was fenced, or a deleted group.
+            updateWorkingImage();
         }
     }
 
-    /** What was decided so far is seen by what is decided from now on. */
-    private void catchUp() {
+    /** Applies the new records to {@link #workingImage}, so that later decisions see them. */
+    private void updateWorkingImage() {
         List<ShardRecord> decided = records.all();
-        scratch = scratch.with(decided.subList(seen, decided.size()));
-        seen = decided.size();
+        workingImage = workingImage.with(decided.subList(appliedCount, decided.size()));
+        appliedCount = decided.size();
     }
 
-    /** Also a refusal waits for what was decided before it: it may rest on that. */
+    /** An error is also sent only after the commit, because it may depend on earlier records. */
     private <R> void decide(ShardOperation<R> operation, CompletableFuture<R> reply) {
         try {
-            Decided<R> decided = operation.decide(scratch, nowMillis);
-            if (write(decided.records())) {
-                confirmed |= decided.confirmed();
+            Decided<R> decided = operation.decide(workingImage, nowMillis);
+            if (tryAddRecords(decided.records())) {
+                needsConfirmation |= decided.confirmed();
                 operation.onAccepted(decided.reply());
-                answers.add(
+                responses.add(
                         () -> {
                             operation.onCommitted(decided.reply());
                             reply.complete(decided.reply());
@@ -139,43 +152,46 @@ final class TurnBatch {
             } else {
                 postponed.add(new Postponed(next -> next.add(operation, reply), reply));
             }
-        } catch (RejectedException refusal) {
-            answers.add(() -> reply.completeExceptionally(refusal));
+        } catch (RejectedException rejection) {
+            responses.add(() -> reply.completeExceptionally(rejection));
         }
     }
 
-    /** An answer about a member rests on the coordinator being one: it waits for an entry. */
+    /**
+     * Collects a membership change for {@link #decideChanges}. Its response always waits for a log
+     * entry, because a deposed coordinator could otherwise respond from stale state.
+     */
     <R> void add(GroupOperation<R> operation, CompletableFuture<R> reply) {
         waiting.add(reply);
-        confirmed = true;
+        needsConfirmation = true;
         try {
-            Pending pending = pending(operation.groupId());
-            GroupDecisions.requireRoom(scratch, operation.groupId());
+            PendingChange pending = pending(operation.groupId());
+            GroupDecisions.requireRoom(workingImage, operation.groupId());
             operation.requireCompatible(pending.known.group());
             if (operation.mayGrow(pending.known.consumerGroup())) {
-                decisions.requireMemory(scratch);
+                decisions.requireMemory(workingImage);
             }
             operation.addTo(pending.change);
             pending.besides.addAll(operation.besides(pending.known));
             pending.replies.add(new Reply(reply, after -> answer(operation, after, reply)));
-            pending.words.add(new Postponed(next -> next.add(operation, reply), reply));
-        } catch (RejectedException refusal) {
-            answers.add(() -> reply.completeExceptionally(refusal));
+            pending.retries.add(new Postponed(next -> next.add(operation, reply), reply));
+        } catch (RejectedException rejection) {
+            responses.add(() -> reply.completeExceptionally(rejection));
         }
     }
 
     /** Throws GROUP_NOT_FOUND for a group that cannot become a consumer group. */
-    private Pending pending(String groupId) {
-        Pending pending = changes.get(groupId);
+    private PendingChange pending(String groupId) {
+        PendingChange pending = changes.get(groupId);
         if (pending == null) {
-            catchUp();
-            pending = new Pending(scratch.groupOrEmpty(groupId));
+            updateWorkingImage();
+            pending = new PendingChange(workingImage.groupOrEmpty(groupId));
             changes.put(groupId, pending);
         }
         return pending;
     }
 
-    /** What came later in the same turn may have undone it. */
+    /** Responds with an error if a later operation of the same batch has undone this one. */
     private static <R> void answer(
             GroupOperation<R> operation, ConsumerGroup after, CompletableFuture<R> reply) {
         try {
@@ -186,13 +202,14 @@ final class TurnBatch {
     }
 
     /**
-     * An entry that is larger than the log takes would end the tenure with all that wait.
+     * Adds records if they fit. The log would reject an oversized entry, which would restart the
+     * coordinator and fail every waiting operation.
      *
-     * @return false: nothing was written, the next entry may take it
-     * @throws RejectedException MESSAGE_TOO_LARGE, no entry takes it; UPGRADE_NEEDED, an older node
-     *     could not read it
+     * @return false if nothing was added, and the operation must be postponed
+     * @throws RejectedException MESSAGE_TOO_LARGE if the records do not fit an empty batch;
+     *     UPGRADE_NEEDED if an older node could not read them
      */
-    private boolean write(List<ShardRecord> more) {
+    private boolean tryAddRecords(List<ShardRecord> more) {
         int version = decisions.metadataVersion();
         more.forEach(record -> FeatureLevel.require(record.readableFrom(), version, "This group"));
         long size = ShardRecordSize.bound(more);
@@ -211,47 +228,51 @@ final class TurnBatch {
         return true;
     }
 
-    /** One assignment for all that happened to a group. Groups that find no time are postponed. */
+    /**
+     * Decides the collected membership changes, with one assignment per group. Once the time limit
+     * is reached, the remaining groups are postponed.
+     */
     void decideChanges() {
         if (changes.isEmpty()) {
             return;
         }
-        // The initial offset of a new partition must not overwrite a commit of this turn.
-        catchUp();
+        // The initial offset of a new partition must not overwrite a commit of this batch.
+        updateWorkingImage();
         long endNanos = clock.nanoTime() + BatchTiming.TURN_MAX.toNanos();
         boolean hasTime = true;
-        for (Pending pending : changes.values()) {
-            if (pending.words.isEmpty()) {
+        for (PendingChange pending : changes.values()) {
+            if (pending.retries.isEmpty()) {
                 continue; // All its operations were rejected.
             }
             if (hasTime) {
                 decide(pending);
                 hasTime = clock.nanoTime() - endNanos < 0;
             } else {
-                postponed.addAll(pending.words);
+                postponed.addAll(pending.retries);
             }
         }
         changes.clear();
     }
 
-    private void decide(Pending pending) {
+    private void decide(PendingChange pending) {
         try {
             ConsumerGroup after = after(pending.change);
             checkChange(pending.change.before(), after);
             List<ShardRecord> change =
                     new ArrayList<>(
                             GroupRecords.between(pending.known.consumerGroup(), after, nowMillis));
-            GroupImage current = scratch.groupOrEmpty(after.id());
+            GroupImage current = workingImage.groupOrEmpty(after.id());
             change.addAll(decisions.lookAtTopics(current, pending.change, after));
             change.addAll(pending.besides);
-            if (write(change)) {
+            if (tryAddRecords(change)) {
                 pacing.onAccepted(pending.change.before(), after);
-                answers.add(() -> pending.replies.forEach(reply -> reply.done().accept(after)));
+                responses.add(
+                        () -> pending.replies.forEach(reply -> reply.onChanged().accept(after)));
             } else {
-                postponed.addAll(pending.words);
+                postponed.addAll(pending.retries);
             }
         } catch (RejectedException rejection) {
-            answers.add(
+            responses.add(
                     () ->
                             pending.replies.forEach(
                                     reply -> reply.future().completeExceptionally(rejection)));
@@ -290,21 +311,21 @@ final class TurnBatch {
     }
 
     /**
-     * Whether what comes next should go into the next entry: also what is small, where something
-     * before it had no room, or a member's later commit would overtake its earlier one.
+     * Whether further operations must wait for the next batch. After one is postponed, even small
+     * ones must wait, or a member's later commit could overtake its earlier one (rule 15).
      */
     boolean isFull() {
         return records.bytes() >= BYTES_FULL || !postponed.isEmpty();
     }
 
-    /** What the next turn is to begin with, in its order. */
+    /** The operations that the next batch must start with, in order. */
     List<Postponed> postponed() {
         return postponed;
     }
 
-    /** Whether there is something to be written, if only the fact that it was asked. */
+    /** Whether the batch needs a log entry, either for its records or as proof of leadership. */
     boolean needsEntry() {
-        return confirmed || !records.isEmpty();
+        return needsConfirmation || !records.isEmpty();
     }
 
     /** How many of its operations are {@linkplain ShardOperation#isPartial partial}. */
@@ -316,17 +337,17 @@ final class TurnBatch {
         return records.all();
     }
 
-    /** It is applied. */
+    /** Sends the responses. Called once the entry is applied, or at once if none is needed. */
     void answer() {
-        answers.forEach(Runnable::run);
+        responses.forEach(Runnable::run);
     }
 
-    /** Nobody knows whether it will be. */
-    void fail(RejectedException why) {
-        waiting.forEach(reply -> reply.completeExceptionally(why));
+    /** Fails every operation of the batch, whose outcome is unknown. */
+    void fail(RejectedException error) {
+        waiting.forEach(reply -> reply.completeExceptionally(error));
     }
 
-    /** Groups whose members may have to be told something. */
+    /** The groups whose members may need a new assignment or have to be fenced. */
     Set<String> changedGroups() {
         Set<String> changed = new LinkedHashSet<>();
         for (ShardRecord record : records.all()) {

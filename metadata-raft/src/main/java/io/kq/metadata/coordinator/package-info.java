@@ -1,6 +1,7 @@
 /**
- * The coordinator of a shard's groups: operations in, one batch in flight, answers when it is
- * applied. Enter at {@link io.kq.metadata.coordinator.CoordinatorLoop}.
+ * The group and transaction coordinator of a shard. It queues operations, keeps one batch in
+ * flight, and responds once that batch is applied. The entry point is {@link
+ * io.kq.metadata.coordinator.CoordinatorLoop}.
  */
 @NullMarked
 package io.kq.metadata.coordinator;

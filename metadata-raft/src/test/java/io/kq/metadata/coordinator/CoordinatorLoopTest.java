@@ -113,7 +113,7 @@ class CoordinatorLoopTest {
     }
 
     @Test
-    void refusesWhileItDoesNotLead() {
+    void rejectsOperationsWhileNotLeader() {
         assertThat(refusal(count("g"))).isEqualTo(ErrorCode.NOT_COORDINATOR);
         leads();
         coordinator.onNotLeader();
@@ -122,7 +122,7 @@ class CoordinatorLoopTest {
     }
 
     @Test
-    void answersWhenItIsAppliedAndNotBefore() {
+    void respondsOnlyAfterTheBatchIsApplied() {
         leads();
         CompletableFuture<Long> reply = count("g");
         assertThat(reply).isNotDone();
@@ -132,7 +132,7 @@ class CoordinatorLoopTest {
 
     /** Rule 15. */
     @Test
-    void whatComesWhileABatchIsOnItsWayMakesOneEntry() {
+    void operationsQueuedBehindABatchShareOneEntry() {
         leads();
         CompletableFuture<Long> first = count("g");
         List<CompletableFuture<Long>> replies = new ArrayList<>();
@@ -150,7 +150,7 @@ class CoordinatorLoopTest {
 
     /** Rule 15. */
     @Test
-    void manyCommitsHoldBackTheNextEntryForAMoment() {
+    void largeBatchBrieflyDelaysTheNextEntry() {
         leads();
         for (int i = 0; i < 101; i++) {
             var unused = count("g");
@@ -168,7 +168,7 @@ class CoordinatorLoopTest {
     }
 
     @Test
-    void aRefusalWaitsForWhatItMayRestOn() {
+    void rejectionWaitsForEarlierRecordsOfItsBatch() {
         leads();
         CompletableFuture<Long> first = count("g");
         CompletableFuture<Long> good = count("g");
@@ -187,7 +187,7 @@ class CoordinatorLoopTest {
     }
 
     @Test
-    void whatChangesNothingIsAnsweredAtOnce() {
+    void operationWithoutRecordsCompletesWithoutAnEntry() {
         leads();
         CompletableFuture<String> reply =
                 coordinator.submit((seen, nowMillis) -> new Decided<>(List.of(), "nothing"));
@@ -198,7 +198,7 @@ class CoordinatorLoopTest {
 
     /** Rule 17. */
     @Test
-    void whoLosesItsLeadershipDoesNotKnowWhatBecameOfItsBatch() {
+    void batchInFlightHasUnknownOutcomeAfterLeadershipLoss() {
         leads();
         CompletableFuture<Long> submitted = count("g");
         CompletableFuture<Long> waiting = count("g");
@@ -226,7 +226,7 @@ class CoordinatorLoopTest {
     }
 
     @Test
-    void takesNoMoreWhileNoMajorityAnswers() {
+    void rejectsOperationsWhileACommitIsStalled() {
         leads();
         CompletableFuture<Long> first = count("g");
         clock.advance(Duration.ofSeconds(2));
@@ -240,7 +240,7 @@ class CoordinatorLoopTest {
 
     /** The log may refuse an entry, or be slow, without anybody else being elected. */
     @Test
-    void goesOnWhenABatchIsLostAndItStillLeads() {
+    void restartsAfterALostBatchWhileStillLeader() {
         leads();
         CompletableFuture<Long> lost = count("g");
         appends.remove().completeExceptionally(new IllegalStateException("refused by the log"));
@@ -255,7 +255,7 @@ class CoordinatorLoopTest {
 
     /** What would not fit into an entry is refused alone; what comes after it is done. */
     @Test
-    void operationThatNoEntryTakesIsRefusedAlone() {
+    void oversizedOperationIsRejectedWithoutFailingOthers() {
         leads();
         CompletableFuture<Long> tooLarge = set(1, 1 << 20);
         CompletableFuture<Long> small = count("g");
@@ -266,7 +266,7 @@ class CoordinatorLoopTest {
 
     /** Rule 15: else a later commit would be overtaken by an earlier one. */
     @Test
-    void whatAnEntryHasNoRoomForIsWrittenBeforeWhatCameAfterIt() {
+    void postponedOperationIsWrittenBeforeLaterOnes() {
         leads();
         CompletableFuture<Long> first = set(1, 130_000);
         CompletableFuture<Long> large = set(2, 450_000);

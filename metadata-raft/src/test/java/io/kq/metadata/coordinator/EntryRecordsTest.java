@@ -34,7 +34,7 @@ class EntryRecordsTest {
     }
 
     @Test
-    void ofManyCommitsOnlyTheNewestOfEachPartitionIsWritten() {
+    void writesOnlyTheNewestCommitOfEachPartition() {
         for (int offset = 0; offset < 1_000; offset++) {
             entry.add(commit("g", P0, offset));
             entry.add(commit("g", P1, 2L * offset));
@@ -48,7 +48,7 @@ class EntryRecordsTest {
     }
 
     @Test
-    void whatWasLookedAtIsNotChangedByWhatComesLater() {
+    void laterCommitDoesNotChangeRecordsAlreadyReturned() {
         entry.add(commit("g", P0, 1));
         List<ShardRecord> seen = List.copyOf(entry.all());
 
@@ -58,7 +58,7 @@ class EntryRecordsTest {
     }
 
     @Test
-    void recordsHaveTheEffectOfAllThatCameInTheirOrder() {
+    void mergedRecordsHaveTheEffectOfTheOriginalSequence() {
         for (long seed = 0; seed < 2_000; seed++) {
             Random random = new Random(seed);
             EntryRecords some = new EntryRecords();

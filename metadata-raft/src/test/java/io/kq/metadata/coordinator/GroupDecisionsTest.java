@@ -105,7 +105,7 @@ class GroupDecisionsTest {
 
     /** A new name for each run of a job is a mistake that is made; it must not cost the cluster. */
     @Test
-    void groupsWithoutEndAreRefusedAndThoseThatAreThereGoOn() {
+    void groupLimitRejectsOnlyNewGroups() {
         List<ShardRecord> made = new ArrayList<>();
         for (int i = 0; i < GroupDecisions.GROUPS_MAX - 1; i++) {
             made.add(new ShardRecord.GroupChanged("job-" + i, 1, "", Map.of(), 0));
@@ -124,7 +124,7 @@ class GroupDecisionsTest {
 
     /** Whoever commits may say much of each partition, to each of many groups. */
     @Test
-    void offsetsWithoutEndAreRefusedAndThoseThatAreThereGoOn() {
+    void offsetMemoryLimitRejectsOnlyGrowth() {
         int epoch = join("m1").epoch();
         assertThat(commit("m1", epoch, A0, 5)).isEmpty();
         offsetBytesMax = image.offsetBytes();
@@ -143,7 +143,7 @@ class GroupDecisionsTest {
     }
 
     @Test
-    void groupsAndMembersAreLimitedByMemoryAndThoseThatExistGoOn() {
+    void groupMemoryLimitRejectsOnlyGrowth() {
         int epoch = join("m1").epoch();
         long oneMember = image.groupBytes();
         offsetBytesMax = 2 * oneMember;
@@ -169,7 +169,7 @@ class GroupDecisionsTest {
     }
 
     @Test
-    void whoJoinsIsToldWhatItMayRead() {
+    void joinRepliesWithTheAssignment() {
         assertThat(join("m1").assigned().keySet()).containsExactly(A0, A1);
         assertThat(join("m2").assigned()).isEmpty();
         int version =
@@ -182,7 +182,7 @@ class GroupDecisionsTest {
     }
 
     @Test
-    void whoLeavesAndNobodyElseChangesTheGroup() {
+    void leaveOfAnUnknownMemberChangesNothing() {
         join("m1");
         assertThat(changes(decisions.leave("g", Set.of("nobody"), "left"))).isFalse();
         assertThat(changes(decisions.leave("g", Set.of("m1", "nobody"), "left"))).isTrue();
@@ -192,7 +192,7 @@ class GroupDecisionsTest {
 
     /** Rule 11: each partition for itself. */
     @Test
-    void aCommitIsJudgedByPartition() {
+    void commitIsValidatedPerPartition() {
         join("m1");
         assertThat(commit("m1", 1, A0, 5)).isEmpty();
         assertThat(committed(A0)).contains(new CommittedOffset(5, 3, "w", 77));
@@ -217,7 +217,7 @@ class GroupDecisionsTest {
 
     /** Rule 13. */
     @Test
-    void offsetsAreChangedFromOutsideOnlyWhileNobodyIsThere() {
+    void adminOffsetChangesRequireAnEmptyGroup() {
         assertThat(decide(decisions.setOffsets("g", Map.of(A0, new Commit(4, -1, "")), false)))
                 .isTrue();
         join("m1");
@@ -237,7 +237,7 @@ class GroupDecisionsTest {
     }
 
     @Test
-    void aGroupThatIsNotThereIsSaidSo() {
+    void missingGroupFailsWithGroupNotFound() {
         assertThat(refusal(decisions.delete("g"))).isEqualTo(ErrorCode.GROUP_NOT_FOUND);
         assertThat(refusal(decisions.deleteOffsets("g", Set.of(A0))))
                 .isEqualTo(ErrorCode.GROUP_NOT_FOUND);
@@ -247,7 +247,7 @@ class GroupDecisionsTest {
 
     /** Rule 3. */
     @Test
-    void whatHappensInOneTurnIsOneChange() {
+    void joinsInOneBatchShareOneEpoch() {
         List<CompletableFuture<GroupMember>> joined = new ArrayList<>();
         run(
                 batch -> {
@@ -266,7 +266,7 @@ class GroupDecisionsTest {
 
     /** Rules 10 and 13. */
     @Test
-    void aDeletedTopicTakesItsOffsetsAlong() {
+    void topicDeletionRemovesItsOffsets() {
         join("m1");
         commit("m1", 1, A0, 5);
         topics.remove("a");

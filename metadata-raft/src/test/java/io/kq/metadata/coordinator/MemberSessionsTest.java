@@ -39,7 +39,7 @@ class MemberSessionsTest {
     }
 
     @Test
-    void memberIsToldWhatItMayReadAndWhereTheGroupHasComeTo() {
+    void memberReceivesItsAssignmentAndCommittedOffsets() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         assertThat(first.joinedTimes).isEqualTo(1);
         assertThat(first.share()).isEqualTo(2);
@@ -52,7 +52,7 @@ class MemberSessionsTest {
 
     /** Rule 6, over the coordinator. */
     @Test
-    void partitionIsGivenOnceItsOwnerHasReleasedIt() {
+    void partitionIsAssignedOnlyAfterItsOwnerRevokesIt() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         SimulatedMember second = SimulatedMember.join(shard, "m2");
         assertThat(first.state().revoking()).hasSize(1);
@@ -64,7 +64,7 @@ class MemberSessionsTest {
 
     /** Rule 2. */
     @Test
-    void memberWhoseStreamBrokeHasASecond() {
+    void disconnectedMemberHasOneSecondToReconnect() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         first.breaks();
         shard.pass(Duration.ofMillis(900));
@@ -80,7 +80,7 @@ class MemberSessionsTest {
     }
 
     @Test
-    void streamThatBrokeBeforeItsMemberWasWrittenCountsAsBroken() {
+    void disconnectBeforeTheJoinCommitsExpiresTheMember() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         first.open = false;
         SimulatedMember back = first.again();
@@ -91,7 +91,7 @@ class MemberSessionsTest {
 
     /** Rule 2: it is the coordinator that takes longer than the grace. */
     @Test
-    void memberThatIsBackInTimeStaysHoweverLongItsJoinIsBeingWritten() {
+    void reconnectedMemberSurvivesASlowJoinCommit() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         first.breaks();
         shard.stalls();
@@ -106,7 +106,7 @@ class MemberSessionsTest {
 
     /** Rule 2: a stream that stands says nothing of the process behind it. */
     @Test
-    void silentMemberIsGoneAfterItsSessionTimeout() {
+    void silentMemberIsRemovedAfterItsSessionTimeout() {
         SimulatedMember silent = SimulatedMember.join(shard, "m1");
         SimulatedMember alive = SimulatedMember.join(shard, "m2");
         pass(SESSION.minusSeconds(1), alive);
@@ -122,7 +122,7 @@ class MemberSessionsTest {
 
     /** Otherwise it would take a busy coordinator for a silent one, and join again elsewhere. */
     @Test
-    void memberWhoseJoinIsStillBeingWrittenIsAnswered() {
+    void heartbeatGetsAResponseWhileTheJoinIsUncommitted() {
         shard.stalls();
         SimulatedMember joining = SimulatedMember.join(shard, "m1");
         joining.beats();
@@ -134,7 +134,7 @@ class MemberSessionsTest {
 
     /** Any word is a sign of life. */
     @Test
-    void memberThatCommitsIsNotSilent() {
+    void anyMessageKeepsTheSessionAlive() {
         SimulatedMember member = SimulatedMember.join(shard, "m1");
         for (int i = 0; i < 30; i++) {
             shard.coordinator.heard(member);
@@ -145,7 +145,7 @@ class MemberSessionsTest {
     }
 
     @Test
-    void deadMemberIsRemovedOnceAMajorityAnswersAgain() {
+    void expiredMemberIsRemovedOnceTheQuorumRecovers() {
         SimulatedMember member = SimulatedMember.join(shard, "m1");
         shard.stalls();
         var unused = shard.coordinator.submit(ShardOperation.read(image -> 0));
@@ -160,7 +160,7 @@ class MemberSessionsTest {
 
     /** Rules 1 and 2: by its own UUID a member can come back after it was taken for dead. */
     @Test
-    void memberThatJoinsAnewWhileItIsRemovedCanDieAgain() {
+    void memberThatRejoinsDuringItsRemovalCanExpireAgain() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         first.breaks();
         shard.pass(Duration.ofMillis(900));
@@ -177,7 +177,7 @@ class MemberSessionsTest {
 
     /** Rule 8. */
     @Test
-    void memberThatDoesNotReleaseIsGoneAfterItsRebalanceTimeout() {
+    void memberThatDoesNotRevokeIsRemovedAfterItsRebalanceTimeout() {
         SimulatedMember keeps = SimulatedMember.join(shard, "m1");
         SimulatedMember waits = SimulatedMember.join(shard, "m2");
         pass(REBALANCE.minusSeconds(1), keeps, waits);
@@ -189,7 +189,7 @@ class MemberSessionsTest {
 
     /** Rule 5. */
     @Test
-    void staticMemberKeepsItsPlaceWhileItIsAway() {
+    void staticMemberKeepsItsAssignmentWhileDisconnected() {
         SimulatedMember first = SimulatedMember.join(shard, "m1", "i");
         assertThat(first.commits(0, 3).values()).allMatch(refusal -> refusal.isEmpty());
         first.leaves();
@@ -207,7 +207,7 @@ class MemberSessionsTest {
     }
 
     @Test
-    void twoProcessesOfOneStaticMemberDoNotTakeItsPlaceFromEachOther() {
+    void replacedStaticMemberStaysFenced() {
         SimulatedMember first = SimulatedMember.join(shard, "m1", "i");
         SimulatedMember second = SimulatedMember.join(shard, "m2", "i");
         assertThat(first.fencedWith).isEqualTo(ErrorCode.FENCED_MEMBER_EPOCH);
@@ -240,7 +240,7 @@ class MemberSessionsTest {
 
     /** Rule 10. */
     @Test
-    void topicThatGrowsIsSharedAnew() {
+    void addedPartitionsAreAssigned() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         shard.creates("a", new Topic(SimulatedShard.A, 5));
         assertThat(first.share()).isEqualTo(5);
@@ -248,7 +248,7 @@ class MemberSessionsTest {
 
     /** Rule 10. */
     @Test
-    void topicThatGrowsWhileAJoinIsWrittenIsSharedAnew() {
+    void partitionsAddedDuringAnUncommittedJoinAreAssigned() {
         shard.stalls();
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         shard.creates("a", new Topic(SimulatedShard.A, 5));
@@ -266,7 +266,7 @@ class MemberSessionsTest {
 
     /** Rules 10 and 13: also what changed while there was no coordinator. */
     @Test
-    void topicsThatCameAndWentWithoutACoordinatorAreFound() {
+    void sweepFindsTopicChangesMissedDuringAFailover() {
         SimulatedMember first = SimulatedMember.join(shard, "m1");
         assertThat(first.commits(0, 3).values()).allMatch(refusal -> refusal.isEmpty());
         TopicIdPartition old = new TopicIdPartition(SimulatedShard.A, 0);
@@ -282,7 +282,7 @@ class MemberSessionsTest {
 
     /** Rule 14: counted from what is written, so that a failover does not begin it anew. */
     @Test
-    void groupThatNobodyNeedsIsDeletedAfterItsRetention() {
+    void unusedGroupIsDeletedAfterItsRetention() {
         SimulatedMember member = SimulatedMember.join(shard, "m1");
         assertThat(member.commits(0, 3).values()).allMatch(refusal -> refusal.isEmpty());
         pass(SimulatedShard.RETENTION, member);
@@ -296,7 +296,7 @@ class MemberSessionsTest {
     }
 
     @Test
-    void idleCoordinatorWritesNowAndThen() {
+    void idleCoordinatorWritesPeriodicEntries() {
         int entries = shard.entries;
         shard.pass(Duration.ofSeconds(10));
         assertThat(shard.entries - entries).isBetween(2, 4);

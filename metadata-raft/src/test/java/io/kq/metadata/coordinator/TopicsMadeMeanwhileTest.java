@@ -106,7 +106,7 @@ class TopicsMadeMeanwhileTest {
     }
 
     @Test
-    void partitionsThatAreAddedBeginAtTheirFirstRecord() {
+    void addedPartitionsStartAtOffsetZero() {
         join("m", WANTS_A);
         assertThat(begun()).as("the member says where it begins").isEmpty();
         topic("a", A, 3);
@@ -118,7 +118,7 @@ class TopicsMadeMeanwhileTest {
 
     /** Nobody coordinated when it happened. */
     @Test
-    void whatNobodyToldOfIsFoundByTheNextMember() {
+    void nextJoinFindsPartitionsThatTheCoordinatorMissed() {
         join("m", WANTS_A);
         leave("m");
         topics.put("a", new Topic(A, 3));
@@ -127,7 +127,7 @@ class TopicsMadeMeanwhileTest {
     }
 
     @Test
-    void topicsThatWereWaitedForBeginAtTheirFirstRecord() {
+    void topicsCreatedAfterTheSubscriptionStartAtOffsetZero() {
         join("m", SampleMembers.of("", Set.of("named"), "new-.*"));
         leave("m");
         topic("new-1", A, 1);
@@ -145,7 +145,7 @@ class TopicsMadeMeanwhileTest {
     }
 
     @Test
-    void aTopicThatWasLeftForAWhileGoesOnWithAllThatWasAdded() {
+    void partitionsAddedWhileUnsubscribedStartAtOffsetZero() {
         topics.put("b", new Topic(B, 1));
         join("m", WANTS_A);
         leave("m");
@@ -157,7 +157,7 @@ class TopicsMadeMeanwhileTest {
 
     /** One that is there reads something else: it knows nothing of what the other waited for. */
     @Test
-    void whatAMemberWaitedForIsNotForgottenWhenOthersStay() {
+    void groupRemembersTheSubscriptionOfAMemberThatLeft() {
         join("stays", WANTS_A);
         join("m", SampleMembers.of("", Set.of("named"), "new-.*"));
         leave("m");
@@ -170,7 +170,7 @@ class TopicsMadeMeanwhileTest {
     }
 
     @Test
-    void aTopicThatIsMadeAnewIsNew() {
+    void recreatedTopicCountsAsNew() {
         join("m", WANTS_A);
         leave("m");
         topic("a", B, 1);
@@ -191,7 +191,7 @@ class TopicsMadeMeanwhileTest {
     }
 
     @Test
-    void aGroupThatWasGivenOffsetsKnowsTheTopicFromThenOn() {
+    void settingOffsetsMakesTheGroupRememberTheTopic() {
         turn(
                 batch ->
                         batch.add(
@@ -218,7 +218,7 @@ class TopicsMadeMeanwhileTest {
 
     /** Rule 13. */
     @Test
-    void aTopicThatIsGoneIsForgotten() {
+    void deletedTopicIsForgotten() {
         join("m", WANTS_A);
         leave("m");
         topics.clear();
