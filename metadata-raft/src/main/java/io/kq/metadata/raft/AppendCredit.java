@@ -4,16 +4,17 @@ import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwarding
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 
 /**
- * Asks the transport for a stream's appends several at a time. gRPC would ask after each one, which
- * wakes the network thread. Its callbacks are serial, so one thread at a time.
+ * Requests the messages of an append stream from the gRPC transport several at a time. By default
+ * gRPC requests one after each message, which wakes the network thread each time. Not thread-safe;
+ * gRPC runs the callbacks of a call serially.
  */
 final class AppendCredit<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     /** As many as a leader sends without a reply, which a follower must hold anyway. */
     static final int BATCH = RaftSettings.APPENDS_IN_FLIGHT_MAX;
 
-    /** Asked of the transport, and not yet by the handler. */
-    private int ahead;
+    /** The messages that were requested from the transport but not yet by the handler. */
+    private int prefetched;
 
     AppendCredit(ServerCall<Q, R> call) {
         super(call);
@@ -21,11 +22,11 @@ final class AppendCredit<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     @Override
     public void request(int count) {
-        if (count > ahead) {
-            int more = Math.max(BATCH, count - ahead);
-            ahead += more;
+        if (count > prefetched) {
+            int more = Math.max(BATCH, count - prefetched);
+            prefetched += more;
             super.request(more);
         }
-        ahead -= count;
+        prefetched -= count;
     }
 }

@@ -11,12 +11,12 @@ import org.apache.ratis.util.FileUtils;
 
 /**
  * Hides the shards that have no voter set on disk from Ratis until they are opened with their
- * founders. Blocking.
+ * initial voters. Blocking.
  *
  * <p>Ratis stores a group's voters with its first entry, and starts every directory that it finds
- * with the voters stored there. A founder that restarted before that entry would neither vote nor
- * stand for election, and a majority of such founders would never have a leader. The directory is
- * renamed instead of deleted because it may hold a vote.
+ * with the voters stored there. An initial voter that restarted before that entry would neither
+ * vote nor stand for election, and a majority of such voters would never have a leader. The
+ * directory is renamed instead of deleted because it may hold a vote.
  */
 final class EmptyShards {
 
@@ -25,7 +25,10 @@ final class EmptyShards {
 
     private EmptyShards() {}
 
-    /** After recovery and before Ratis starts. The metadata group always gets its voters. */
+    /**
+     * Hides the empty shards. Called after recovery and before Ratis starts. The metadata group
+     * always gets its voters.
+     */
     static void hide(Path raftDirectory, RaftGroupId metadata) throws IOException {
         for (GroupDirectory group : GroupDirectory.all(raftDirectory)) {
             if (group.equals(GroupDirectory.of(raftDirectory, metadata))
@@ -40,7 +43,7 @@ final class EmptyShards {
         }
     }
 
-    /** Before the shard is added to Ratis. */
+    /** Restores a hidden shard's directory. Called before the shard is added to Ratis. */
     static void reveal(Path raftDirectory, RaftGroupId shard) throws IOException {
         GroupDirectory group = GroupDirectory.of(raftDirectory, shard);
         if (Files.isDirectory(hidden(group))) {

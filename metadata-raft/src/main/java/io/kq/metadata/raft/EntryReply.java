@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
-/** What apply answers the submitter, through Ratis. */
+/** Encodes the result of applying an entry as the Ratis reply to its submitter, and decodes it. */
 final class EntryReply {
 
     private static final int BYTES = 2 * Long.BYTES + 1;

@@ -23,7 +23,10 @@ import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Passes a leader's appends to Ratis, around the faults of its followers. Any thread. */
+/**
+ * Passes incoming AppendEntries requests to Ratis, and works around the bugs of its follower code
+ * (docs/internals/ratis.md). Any thread.
+ */
 final class FollowerAppends {
 
     // Ratis has no public way to set a configuration.

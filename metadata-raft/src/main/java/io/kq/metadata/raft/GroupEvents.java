@@ -1,26 +1,26 @@
 package io.kq.metadata.raft;
 
 /**
- * What any Raft group's adapter tells of. On Ratis' threads: to be handed over at once, never to
- * block.
+ * Receives the leadership and membership events of one Raft group. The methods run on Ratis'
+ * threads, so they must hand the event over to another thread and never block.
  */
 public interface GroupEvents {
 
     /** This node leads and has applied the first entry of its term. */
     void onLeaderReady(long term);
 
-    /** This node does not lead any more. */
+    /** This node is no longer the leader. */
     void onNotLeader();
 
     /**
-     * Ratis closed this voter by itself: the others told it that it is none any more, or the
+     * Ratis closed the group on its own: this node learned that it is no longer a voter, or the
      * process paused for too long.
      */
     void onClosed();
 
-    /** Another node leads, or none is known. */
+    /** The known leader has changed, possibly to none. */
     void onLeaderChanged();
 
-    /** The voters are others now, or the same were written again. */
+    /** A voter configuration was applied. It may equal the previous one. */
     void onVotersChanged();
 }

@@ -45,7 +45,7 @@ final class LeaderWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
 
     /** A killed process may close its streams before its port. */
-    private static final Backoff REDIAL = Backoff.ofMillis(5, 3_600_000);
+    private static final Backoff PROBE_BACKOFF = Backoff.ofMillis(5, 3_600_000);
 
     private static final int TURNS_PER_ELECTION_TIMEOUT = 5;
 
@@ -63,7 +63,7 @@ final class LeaderWatch implements AutoCloseable {
     private volatile @Nullable RaftPeers peers;
     private volatile IntPredicate stalled = nodeId -> false;
 
-    private enum Dial {
+    private enum ProbeResult {
         REFUSED,
         /** Also if the connection was reset at once. */
         ACCEPTED,
@@ -93,7 +93,7 @@ final class LeaderWatch implements AutoCloseable {
         after(Duration.ZERO, () -> check(group, sender, term, 0));
     }
 
-    private void check(RaftServer.Division group, RaftPeerId leader, long term, int earlierDials) {
+    private void check(RaftServer.Division group, RaftPeerId leader, long term, int earlierProbes) {
         RaftPeer peer = group.getRaftConf().getPeer(leader);
         if (peer == null || !follows(group, leader, term)) {
             return;
@@ -102,12 +102,12 @@ final class LeaderWatch implements AutoCloseable {
             replace(group, leader, term, "has a stalled disk");
             return;
         }
-        Duration pause = REDIAL.delay(earlierDials);
-        Dial dial = dial(Objects.requireNonNull(peers).voter(peer));
-        if (dial == Dial.REFUSED) {
+        Duration pause = PROBE_BACKOFF.delay(earlierProbes);
+        ProbeResult probe = probe(Objects.requireNonNull(peers).voter(peer));
+        if (probe == ProbeResult.REFUSED) {
             replace(group, leader, term, "refused a connection");
-        } else if (dial == Dial.ACCEPTED && pause.compareTo(electionTimeout) < 0) {
-            after(pause, () -> check(group, leader, term, earlierDials + 1));
+        } else if (probe == ProbeResult.ACCEPTED && pause.compareTo(electionTimeout) < 0) {
+            after(pause, () -> check(group, leader, term, earlierProbes + 1));
         }
     }
 
@@ -126,36 +126,36 @@ final class LeaderWatch implements AutoCloseable {
                         .anyMatch(peer -> peer.getId().equals(group.getId()));
     }
 
-    private Dial dial(Voter voter) {
+    private ProbeResult probe(Voter voter) {
         InetSocketAddress address = new InetSocketAddress(voter.host(), voter.port());
         if (address.isUnresolved()) {
-            return Dial.UNANSWERED;
+            return ProbeResult.UNANSWERED;
         }
         try (Socket socket = new Socket(Proxy.NO_PROXY)) {
             socket.connect(address, Math.toIntExact(electionTimeout.toMillis()));
-            return Dial.ACCEPTED;
+            return ProbeResult.ACCEPTED;
         } catch (ConnectException refused) {
-            return Dial.REFUSED;
+            return ProbeResult.REFUSED;
         } catch (SocketTimeoutException | NoRouteToHostException silent) {
-            return Dial.UNANSWERED;
+            return ProbeResult.UNANSWERED;
         } catch (IOException reset) {
-            return Dial.ACCEPTED;
+            return ProbeResult.ACCEPTED;
         }
     }
 
-    private void replace(RaftServer.Division group, RaftPeerId leader, long term, String why) {
+    private void replace(RaftServer.Division group, RaftPeerId leader, long term, String reason) {
         Succession succession;
         synchronized (group) {
             if (!follows(group, leader, term)) {
                 return;
             }
             RatisMethods.call(
-                    setLeader, RatisMethods.call(getState, group), null, "the leader " + why);
+                    setLeader, RatisMethods.call(getState, group), null, "the leader " + reason);
             succession = successionOf(group, leader, term);
         }
         LOG.info(
                 "Raft leader {}, starting an election group={} leader={} rank={}",
-                why,
+                reason,
                 group.getMemberId().getGroupId(),
                 RaftNames.nodeId(leader),
                 succession.rank());

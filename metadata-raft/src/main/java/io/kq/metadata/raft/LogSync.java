@@ -27,11 +27,11 @@ final class LogSync implements StateMachine.DataApi, Closeable {
      *
      * @param pin keeps the inode from being reused by a new segment of the same name
      */
-    private record Known(Segment segment, InputStream pin, @Nullable Object fileKey) {}
+    private record DurableSegment(Segment segment, InputStream pin, @Nullable Object fileKey) {}
 
     private final GroupDirectory group;
     private final RandomAccessFile syncPoint;
-    private @Nullable Known known;
+    private @Nullable DurableSegment durableSegment;
 
     /** The last entry of the previous flush, which is complete when the next one begins. */
     private long flushedIndex;
@@ -55,7 +55,7 @@ final class LogSync implements StateMachine.DataApi, Closeable {
         }
         return attempt(
                 () -> {
-                    Known segment = known;
+                    DurableSegment segment = durableSegment;
                     if (segment == null || !isStillOpen(segment)) {
                         adoptOpenSegment();
                     } else if (!truncating) {
@@ -78,9 +78,10 @@ final class LogSync implements StateMachine.DataApi, Closeable {
                 });
     }
 
-    private static boolean isStillOpen(Known known) throws IOException {
+    private static boolean isStillOpen(DurableSegment durableSegment) throws IOException {
         try {
-            return Objects.equals(fileKey(known.segment().file()), known.fileKey());
+            return Objects.equals(
+                    fileKey(durableSegment.segment().file()), durableSegment.fileKey());
         } catch (NoSuchFileException rolled) {
             return false;
         }
@@ -91,7 +92,7 @@ final class LogSync implements StateMachine.DataApi, Closeable {
                 group.openSegment()
                         .orElseThrow(() -> new IOException("no open segment in " + group.log()));
         DurableFile.syncDirectory(group.log());
-        boolean recovered = known == null && SyncPoint.read(group, open).isPresent();
+        boolean recovered = durableSegment == null && SyncPoint.read(group, open).isPresent();
         if (!recovered) {
             writeDurably(new SyncPoint(open.firstIndex(), open.firstIndex() - 1));
         }
@@ -100,7 +101,7 @@ final class LogSync implements StateMachine.DataApi, Closeable {
         // Windows has no file keys, and there a pin could keep a deleted segment's name taken.
         InputStream pin =
                 key == null ? InputStream.nullInputStream() : Files.newInputStream(open.file());
-        known = new Known(open, pin, key);
+        durableSegment = new DurableSegment(open, pin, key);
         truncating = false;
     }
 
@@ -119,8 +120,8 @@ final class LogSync implements StateMachine.DataApi, Closeable {
     }
 
     private void unpin() throws IOException {
-        if (known != null) {
-            known.pin().close();
+        if (durableSegment != null) {
+            durableSegment.pin().close();
         }
     }
 

@@ -10,12 +10,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** The cluster's metadata as its group's log has it, and whoever is told of each change. */
+/**
+ * The state machine of the metadata group. It applies each entry to an immutable {@link
+ * MetadataImage}, and reports the change to {@link RaftEvents}.
+ */
 final class MetadataState implements RaftState {
 
     private final RaftEvents events;
 
-    /** With all entries that are applied. Written by the updater's thread. */
+    /**
+     * Includes all applied entries. Written by Ratis' state machine updater, read by any thread.
+     */
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
     MetadataState(RaftEvents events) {

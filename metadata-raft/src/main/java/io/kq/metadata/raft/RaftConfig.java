@@ -9,19 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The quorum, and this voter's place in it.
+ * The Raft settings of one voter.
  *
- * @param voters at the cluster's birth, all of them, this one too; never left out because a name
- *     does not resolve. Empty: this one joins a quorum that exists, whose leader will tell it. Once
- *     the log has a configuration this is not looked at
- * @param directory the only place of the Raft log and its snapshots
- * @param bindHost never empty: Ratis would bind every interface
- * @param electionTimeoutMin a follower that hears nothing for a time between this and {@code
- *     electionTimeoutMax} stands for election
- * @param snapshotThreshold entries applied since the last snapshot that make the next one, at most
- * @param shardCount coordination shards that share the heap with the metadata group
- * @param heapBytes of this process; segment sizes and snapshot intervals follow from it
- * @param tls whom the voters know each other by; empty: they do not, and speak in the clear
+ * @param voters all voters at cluster bootstrap, including this one and any whose name does not
+ *     resolve. Empty if this node joins an existing quorum, whose leader sends the voter set. Once
+ *     the log has a configuration, that one applies
+ * @param directory the only location of the Raft logs and snapshots
+ * @param bindHost must not be empty, because Ratis would then bind every interface
+ * @param electionTimeoutMin a follower starts an election if it hears no leader for a random time
+ *     between this and {@code electionTimeoutMax}
+ * @param snapshotThreshold the number of applied entries after which a snapshot is due at the
+ *     latest
+ * @param shardCount the coordination shards that share the heap with the metadata group
+ * @param heapBytes the heap of this process, which determines segment sizes and snapshot intervals
+ * @param tls the credentials for mutual TLS between voters; empty for unauthenticated plaintext
  */
 public record RaftConfig(
         List<Voter> voters,
@@ -49,7 +50,7 @@ public record RaftConfig(
         }
     }
 
-    /** With the usual timeouts (0.5 to 1 s) and snapshots (every 50,000 entries). */
+    /** The defaults: election timeouts of 0.5 to 1 s, and a snapshot every 50,000 entries. */
     public static RaftConfig of(List<Voter> voters, Path directory, String bindHost, int bindPort) {
         return new RaftConfig(
                 voters,
@@ -64,7 +65,7 @@ public record RaftConfig(
                 Optional.empty());
     }
 
-    /** The same with another election timeout: between {@code timeout} and twice of it. */
+    /** A copy whose election timeout lies between {@code timeout} and twice that. */
     public RaftConfig withElectionTimeout(Duration timeout) {
         return new RaftConfig(
                 voters,
@@ -79,7 +80,7 @@ public record RaftConfig(
                 tls);
     }
 
-    /** The same with snapshots after as many entries. */
+    /** A copy that takes a snapshot after this many entries. */
     public RaftConfig withSnapshotThreshold(int threshold) {
         return new RaftConfig(
                 voters,
@@ -94,7 +95,7 @@ public record RaftConfig(
                 tls);
     }
 
-    /** The same with a heap of this size, shared with as many coordination shards. */
+    /** A copy for a heap of this size and this many coordination shards. */
     public RaftConfig withMemory(long heap, int shards) {
         return new RaftConfig(
                 voters,
@@ -110,14 +111,15 @@ public record RaftConfig(
     }
 
     /**
-     * The setting for the shards takes effect at cluster bootstrap only: the disk may have more.
+     * Divides the heap among the Raft groups. The disk may have more groups than configured,
+     * because the shard count takes effect only at cluster bootstrap.
      */
     RaftLogBudget budget(int groupsOnDisk) {
         return RaftLogBudget.of(
                 heapBytes, Math.max(1 + shardCount, groupsOnDisk), snapshotThreshold);
     }
 
-    /** The same over connections that are encrypted and between nodes only. */
+    /** A copy that uses mutual TLS between voters if credentials are present. */
     public RaftConfig withTls(Optional<TlsCredentials> credentials) {
         return new RaftConfig(
                 voters,

@@ -15,28 +15,28 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
- * What the Raft logs of a voter add up to, read from its disk while it does not run. Entries that
- * were never committed count too: nobody can tell them any more. Blocking.
+ * Rebuilds the images of a stopped voter from the snapshots and logs on its disk. Uncommitted
+ * entries are applied too, because the disk does not record the commit index. Blocking.
  */
 public final class RaftDisk {
 
     private RaftDisk() {}
 
     /** Reads a snapshot. */
-    private interface Snapshot<I> {
+    private interface SnapshotReader<I> {
         I read(Path file) throws IOException;
     }
 
     /** Applies an entry to an image. */
-    private interface Step<I> {
+    private interface EntryApplier<I> {
         I apply(I image, ByteBuffer entry, long index, long term);
     }
 
     /**
-     * The metadata.
+     * Reads the metadata image.
      *
-     * @param raftDirectory of the voter
-     * @throws IOException there is none, or it cannot be read
+     * @param raftDirectory the voter's Raft directory
+     * @throws IOException if there is no metadata, or it cannot be read
      */
     public static MetadataImage metadata(Path raftDirectory, String clusterId) throws IOException {
         MetadataImage image =
@@ -59,7 +59,9 @@ public final class RaftDisk {
         return image;
     }
 
-    /** The groups of a coordination shard; none if it was never begun here. */
+    /**
+     * Reads the image of a coordination shard, which is empty if this voter never had the shard.
+     */
     public static ShardImage shard(Path raftDirectory, String clusterId, int shard)
             throws IOException {
         return replay(
@@ -72,18 +74,20 @@ public final class RaftDisk {
                                 : before.after(ShardCodec.decode(entry), index, term));
     }
 
-    private static <I> I replay(GroupDirectory group, I empty, Snapshot<I> snapshot, Step<I> step)
+    private static <I> I replay(
+            GroupDirectory group, I empty, SnapshotReader<I> snapshot, EntryApplier<I> applier)
             throws IOException {
         SegmentSplit.settle(group);
         Optional<GroupDirectory.Snapshot> newest = group.newestSnapshot();
         I image = newest.isPresent() ? snapshot.read(newest.get().file()) : empty;
         for (Segment segment : group.segments()) {
-            image = replay(segment, image, step);
+            image = replay(segment, image, applier);
         }
         return image;
     }
 
-    private static <I> I replay(Segment segment, I before, Step<I> step) throws IOException {
+    private static <I> I replay(Segment segment, I before, EntryApplier<I> applier)
+            throws IOException {
         I image = before;
         try (SegmentReader reader = new SegmentReader(segment.file())) {
             for (byte[] bytes = reader.next(); bytes != null; bytes = reader.next()) {
@@ -91,10 +95,10 @@ public final class RaftDisk {
                 ByteBuffer content =
                         entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
                 if (content.hasRemaining()) {
-                    image = step.apply(image, content, entry.getIndex(), entry.getTerm());
+                    image = applier.apply(image, content, entry.getIndex(), entry.getTerm());
                 }
             }
-            // The open segment may end in what was being written when the process ended.
+            // The open segment may end in a write that a crash interrupted.
             boolean mayBeTorn = segment.isOpen() && reader.position() > 0;
             if (reader.tail() != SegmentReader.Tail.CLEAN && !mayBeTorn) {
                 throw new IOException(segment.file() + " is damaged");

@@ -9,14 +9,14 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/** What voters and the group are called towards Ratis. */
+/** Maps kq's voters, clusters and shards to Ratis' peers and group ids. */
 final class RaftNames {
 
     private RaftNames() {}
 
     /**
-     * The node id and the directory's id (KIP-853): a voter that lost its disk forgot its vote, and
-     * must not come back under its old name.
+     * Combines the node id and the directory id (KIP-853). A voter that lost its disk has forgotten
+     * its vote, and must not return under its old identity.
      */
     static RaftPeerId peerId(int nodeId, UUID directoryId) {
         return RaftPeerId.valueOf(nodeId + "-" + directoryId);
@@ -27,7 +27,7 @@ final class RaftNames {
         return Integer.parseInt(name.substring(0, name.indexOf('-')));
     }
 
-    /** What {@link #peer} made of it. */
+    /** The inverse of {@link #peer}. */
     static Voter voter(RaftPeer peer) {
         String name = peer.getId().toString();
         String address = peer.getAddress();
@@ -39,28 +39,31 @@ final class RaftNames {
                 Integer.parseInt(address.substring(colon + 1)));
     }
 
-    /** From the cluster's id: two clusters on reused addresses never talk to each other. */
+    /**
+     * The id of the metadata group. It derives from the cluster id, so that two clusters on reused
+     * addresses never accept each other's requests.
+     */
     static RaftGroupId groupId(String clusterId) {
         return RaftGroupId.valueOf(
                 UUID.nameUUIDFromBytes(("kq:" + clusterId + ":meta").getBytes(UTF_8)));
     }
 
-    /** Of a coordination shard. */
+    /** The id of a coordination shard's group. */
     static RaftGroupId shardId(String clusterId, int shard) {
         return RaftGroupId.valueOf(
                 UUID.nameUUIDFromBytes(("kq:" + clusterId + ":shard:" + shard).getBytes(UTF_8)));
     }
 
     /**
-     * All voters, always: also those whose names do not resolve now. None for one that joins: with
-     * a list it could elect itself.
+     * The metadata group with all bootstrap voters, including those whose names do not resolve now.
+     * A joining node has no voters, because with a list it could elect itself.
      */
     static RaftGroup group(String clusterId, RaftConfig config) {
         return RaftGroup.valueOf(
                 groupId(clusterId), config.voters().stream().map(RaftNames::peer).toList());
     }
 
-    /** The address as text: it is resolved anew at each dial, so a pod may come back elsewhere. */
+    /** Keeps the host name unresolved, so that each new connection finds a pod that has moved. */
     static RaftPeer peer(Voter voter) {
         return RaftPeer.newBuilder()
                 .setId(peerId(voter.nodeId(), voter.directoryId()))

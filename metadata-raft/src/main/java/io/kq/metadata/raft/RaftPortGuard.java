@@ -28,11 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leaves only the voters' own protocol on the Raft port. Ratis would also serve its clients and its
- * administration there, to anybody: writes that no controller decided, other voters, other groups.
+ * Restricts the Raft port to the protocol between voters. Ratis would also serve its client and
+ * admin APIs there to anybody, who could then write entries and change voters or groups.
  *
- * <p>Also checks who a request is for, which Ratis does not: a voter that replaces another one
- * listens on the same address, and must not vote or acknowledge entries in its predecessor's name.
+ * <p>It also checks the addressee of each request, which Ratis does not. A voter that replaces
+ * another listens on the same address, and must not vote or acknowledge entries in its
+ * predecessor's name.
  */
 final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor {
 
@@ -47,10 +48,10 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
     private final Consumer<RaftRpcRequestProto> onVoteRequest;
 
     /**
-     * A guard.
+     * Creates the guard of one server.
      *
-     * @param self the name under which this node votes
-     * @param tls what voters know each other by; empty: they do not
+     * @param self this voter's peer id
+     * @param tls authenticates the other voters; empty for a plaintext port
      */
     RaftPortGuard(
             RaftPeerId self,
@@ -77,7 +78,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
         if (VOTERS_SERVICE.equals(call.getMethodDescriptor().getServiceName()) && isNode(session)) {
             boolean isAppend = APPEND_METHOD.equals(call.getMethodDescriptor().getBareMethodName());
             ServerCall<Q, R> handled = isAppend ? new AppendCredit<>(call) : call;
-            return new NameCheck<>(next.startCall(handled, headers), call, session);
+            return new IdentityCheck<>(next.startCall(handled, headers), call, session);
         }
         call.close(
                 Status.PERMISSION_DENIED.withDescription("only voters may use this port"),
@@ -85,8 +86,8 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
         return new ServerCall.Listener<>() {};
     }
 
-    /** Passes on requests that are for this voter and, with TLS, from the certificate's node. */
-    private final class NameCheck<Q> extends SimpleForwardingServerCallListener<Q> {
+    /** Forwards requests that are for this voter and, with TLS, from the certificate's node. */
+    private final class IdentityCheck<Q> extends SimpleForwardingServerCallListener<Q> {
 
         private final ServerCall<Q, ?> call;
 
@@ -95,12 +96,12 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
 
         private boolean rejected;
 
-        /** Of the last append on this call; null if there was none. */
+        /** The header of the last append on this call; null if there was none. */
         private @Nullable RaftRpcRequestProto appendHeader;
 
         private long appendTerm;
 
-        NameCheck(
+        IdentityCheck(
                 ServerCall.Listener<Q> listener,
                 ServerCall<Q, ?> call,
                 @Nullable SSLSession session) {
@@ -205,7 +206,7 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 : Optional.empty();
     }
 
-    /** For each call: the connection can be older than its certificate's expiry. */
+    /** Checked for each call, because a certificate can expire while its connection is open. */
     private boolean isNode(@Nullable SSLSession session) {
         if (tls.isEmpty()
                 || tls.get().isNode(Objects.requireNonNull(session, "TLS has a session"))) {

@@ -36,7 +36,7 @@ final class RaftRecovery {
         RaftLogBudget budget = config.budget(groups.size());
         for (GroupDirectory group : groups) {
             SegmentSplit.settle(group);
-            settleSnapshotInstall(group);
+            recoverSnapshotInstall(group);
             LogTailRepair.repair(group);
             finishPurge(group);
             SegmentSplit.splitOversized(group, budget.segmentBytes());
@@ -49,7 +49,7 @@ final class RaftRecovery {
      * Ratis installs a snapshot by renaming {@code sm} to {@code sm.tmp<time>} and then the
      * received directory to {@code sm}. Between the two the group has no snapshot.
      */
-    private static void settleSnapshotInstall(GroupDirectory group) throws IOException {
+    private static void recoverSnapshotInstall(GroupDirectory group) throws IOException {
         String prefix = group.snapshots().getFileName() + ".tmp";
         List<Path> setAside =
                 GroupDirectory.list(group.root()).stream()

@@ -16,21 +16,24 @@ import org.apache.ratis.util.TimeDuration;
 /** Every setting of Ratis that kq does not leave at its default, and why. */
 final class RaftSettings {
 
-    /** The most that kq puts into an entry. */
+    /** The largest payload of an entry. */
     static final int CONTENT_BYTES_MAX = 2 << 20;
 
-    /** With what Ratis adds. No more than that: each group has a buffer of this size. */
+    /**
+     * The largest entry with Ratis' framing. It is kept small, because each group has such a
+     * buffer.
+     */
     static final SizeInBytes ENTRY_MAX = SizeInBytes.valueOf(CONTENT_BYTES_MAX + (64 << 10));
 
     /**
-     * With less than this a voter does not start. Less than the smallest reserve that records leave
-     * free where nobody says otherwise: a disk full of records must not keep a voter down.
+     * The free disk space that a voter needs to start. It is below the smallest default reserve
+     * that partition logs leave free, so that a disk full of records does not keep a voter down.
      */
     static final SizeInBytes FREE_SPACE_MIN = SizeInBytes.valueOf("8MB");
 
     static final int SNAPSHOTS_RETAINED = 2;
 
-    /** To one follower of one group. */
+    /** The most unacknowledged append requests to one follower of one group. */
     static final int APPENDS_IN_FLIGHT_MAX = 8;
 
     private RaftSettings() {}
@@ -41,12 +44,12 @@ final class RaftSettings {
         log(properties, budget);
         snapshots(properties);
         grpc(properties, config);
-        // Exactly one: with more, recovery would not format an empty one.
+        // Exactly one directory: with more, recovery would not format an empty one.
         RaftServerConfigKeys.setStorageDir(properties, List.of(config.directory().toFile()));
         RaftServerConfigKeys.setRemovedGroupsDir(
                 properties, config.directory().resolve("removed").toFile());
         RaftServerConfigKeys.setStorageFreeSpaceMin(properties, FREE_SPACE_MIN);
-        // A pause above it closes the server, and with it the process.
+        // A longer JVM pause closes the server, and with it the process.
         RaftServerConfigKeys.setCloseThreshold(properties, millis(Duration.ofMinutes(5)));
         return properties;
     }
@@ -61,7 +64,7 @@ final class RaftSettings {
         // cancels the request, so it only must not be shorter than any round.
         Rpc.setRequestTimeout(properties, millis(max.multipliedBy(ElectionBackoff.FACTOR_MAX)));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
-        // How long a leader that lost its majority does not stand again.
+        // How long a leader that lost its majority waits before it starts an election.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(max.multipliedBy(3)));
         // A follower whose timer fires later than this waits another whole timeout. With the
@@ -81,10 +84,10 @@ final class RaftSettings {
     /** For groups that have known no leader since they started. Ratis reads it for every round. */
     static void firstElection(RaftProperties properties, RaftConfig config, int factor) {
         // A single voter has nobody to wait for.
-        boolean alone = config.voters().size() == 1;
-        Duration min = alone ? Duration.ofMillis(10) : config.electionTimeoutMin();
+        boolean singleVoter = config.voters().size() == 1;
+        Duration min = singleVoter ? Duration.ofMillis(10) : config.electionTimeoutMin();
         Duration max =
-                alone && factor == 1
+                singleVoter && factor == 1
                         ? Duration.ofMillis(20)
                         : config.electionTimeoutMax().multipliedBy(factor);
         Rpc.setFirstElectionTimeoutMin(properties, millis(min));
@@ -92,8 +95,8 @@ final class RaftSettings {
     }
 
     private static void log(RaftProperties properties, RaftLogBudget budget) {
-        // Would follow each entry with another one, which tells that it is committed: twice the
-        // writes to all disks, also for groups in which nobody waits for it (announceCommitted).
+        // Otherwise Ratis follows each entry with one that records the commit index. That doubles
+        // the disk writes, even in groups that do not need it. See RatisGroup.announceCommitted.
         Log.setLogMetadataEnabled(properties, false);
         Log.setAppendEntriesComposeEnabled(properties, false);
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(budget.segmentBytes()));
@@ -110,7 +113,7 @@ final class RaftSettings {
         // The default makes a voter that comes back wait for up to five seconds.
         Log.Appender.setRetryPolicy(properties, "1ms,10, 100ms,50, 500ms,1000");
         Log.Appender.setInstallSnapshotEnabled(properties, true);
-        // Never acknowledged before it is synced, never read on over damage.
+        // Acknowledge an entry only after its sync, and never read past a corrupt entry.
         Log.setUnsafeFlushEnabled(properties, false);
         Log.setAsyncFlushEnabled(properties, false);
         Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
@@ -131,12 +134,12 @@ final class RaftSettings {
 
     private static void grpc(RaftProperties properties, RaftConfig config) {
         RaftConfigKeys.Rpc.setType(properties, new RewindingAppender.Transport());
-        // Without a host the wildcard address is bound.
+        // Without a host, Ratis binds the wildcard address.
         GrpcConfigKeys.Server.setHost(properties, config.bindHost());
         GrpcConfigKeys.Server.setPort(properties, config.bindPort());
         GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(properties, APPENDS_IN_FLIGHT_MAX);
-        // No event loops of its own: their quiet period would make each stop take two seconds. The
-        // shared ones of its gRPC make a thread only for a connection.
+        // Use gRPC's shared event loops, which start a thread only for a connection. The quiet
+        // period of dedicated ones would add two seconds to each shutdown.
         GrpcConfigKeys.Server.setBossGroupSize(properties, 0);
         GrpcConfigKeys.Server.setWorkerGroupSize(properties, 0);
         GrpcConfigKeys.Client.setWorkerGroupSize(properties, 0);

@@ -5,40 +5,41 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * What the entries of a Raft group add up to. Changed on the thread of Ratis that applies entries,
- * in the order of the log; knows nothing of Ratis.
+ * The replicated state machine of one Raft group, without any Ratis types. Ratis' state machine
+ * updater thread applies the entries in log order.
  */
 interface RaftState {
 
-    /** For logs and for people, such as "metadata". */
+    /** The name in log and error messages, such as "metadata". */
     String name();
 
     /**
-     * Applies an entry.
+     * Applies a committed entry.
      *
-     * @return whether it was without effect, since it was decided in another term
-     * @throws RuntimeException the entry cannot be applied: the process must end
+     * @return whether the entry was ignored as stale, for example because it was decided in another
+     *     term
+     * @throws RuntimeException if the entry cannot be applied; the process must then halt
      */
     boolean apply(ByteBuffer entry, long index, long term);
 
-    /** The newest entry that was applied, -1: none. */
+    /** The index of the last applied entry, or -1 if there is none. */
     long appliedIndex();
 
     /**
-     * Becomes what a snapshot holds, instead of what it was.
+     * Replaces the state with the contents of a snapshot.
      *
-     * @throws IOException damaged or of another format
+     * @throws IOException if the snapshot is corrupt or has an unknown format
      */
     void load(Path snapshot) throws IOException;
 
-    /** What it is now, to be written beside what is applied next. */
+    /** Captures the current state, so that it can be written while later entries are applied. */
     Snapshot capture();
 
-    /** A state that does not change any more. Any thread. */
+    /** An immutable copy of the state. Any thread. */
     @FunctionalInterface
     interface Snapshot {
 
-        /** Writes it so that a crash leaves none or the whole. Blocking. */
+        /** Writes the file atomically, so that a crash leaves no partial snapshot. Blocking. */
         void write(Path file) throws IOException;
     }
 }

@@ -47,15 +47,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One Raft group of this node's server: a log of entries, its leader and its voters. Any thread.
- * Terms and indexes of Ratis come out of it only as facts about entries and leaders.
+ * This node's handle on one Raft group, either the metadata group or a coordination shard. It
+ * appends entries, reports the leader and the voters, changes the voters, and transfers the
+ * leadership. Callers see terms and indexes only as plain numbers, never as Ratis types.
+ *
+ * <p>Any thread may call it. Futures complete on Ratis' threads.
  */
 public final class RatisGroup {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisGroup.class);
 
-    /** A voter that has answered within this time is up. */
-    private static final Duration UP = Duration.ofSeconds(2);
+    /** A voter counts as up if it has responded within this time. */
+    private static final Duration UP_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration TRANSFER_MAX = Duration.ofSeconds(1);
 
@@ -64,8 +67,8 @@ public final class RatisGroup {
     private final RaftGroupId groupId;
 
     /**
-     * Names this process' writes together with a growing number: a pair that is used twice would
-     * get the first one's answer and write nothing.
+     * Identifies this process' writes together with a call id. Call ids must not repeat: Ratis'
+     * retry cache would return the earlier reply and write nothing.
      */
     private final ClientId clientId;
 
@@ -83,8 +86,8 @@ public final class RatisGroup {
     /**
      * Appends an entry.
      *
-     * @param entry must not change any more
-     * @return completes on a thread of Ratis once the entry was applied here; any failure means
+     * @param entry is not copied, so the caller must not modify it afterwards
+     * @return completes on a Ratis thread once this node has applied the entry; any failure means
      *     that the outcome is unknown
      */
     public CompletableFuture<AppliedEntry> append(byte[] entry) {
@@ -98,11 +101,11 @@ public final class RatisGroup {
     }
 
     /**
-     * Has the other voters apply what is committed: they hear of it with the next entry, or else
-     * with the next heartbeat. Writes an entry without content.
+     * Appends an empty entry, which carries the commit index to the followers. Otherwise they would
+     * learn it only with the next entry or heartbeat.
      */
     public void announceCommitted() {
-        // Whether it fails is all the same: the heartbeat comes.
+        // A failure is harmless, because the next heartbeat also carries the commit index.
         var unused = write(Message.EMPTY);
     }
 
@@ -115,7 +118,7 @@ public final class RatisGroup {
         }
     }
 
-    /** {@link CommitWatch#stalledFor} */
+    /** See {@link CommitWatch#stalledFor}. */
     Optional<Duration> stalledFor() {
         try {
             return commits.stalledFor(info());
@@ -145,14 +148,16 @@ public final class RatisGroup {
         }
     }
 
-    /** A reply may be a refusal in the form of a success. */
+    /** Ratis can report a failure in the reply instead of failing the future. */
     private static CompletableFuture<AppliedEntry> entryOf(RaftClientReply reply) {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(EntryReply.fromMessage(reply.getMessage()))
                 : CompletableFuture.failedFuture(reply.getException());
     }
 
-    /** The term in which this node leads and has applied its first entry. */
+    /**
+     * The current term if this node leads and has applied the term's first entry; otherwise empty.
+     */
     public OptionalLong readyTerm() {
         try {
             DivisionInfo info = info();
@@ -167,10 +172,7 @@ public final class RatisGroup {
         }
     }
 
-    /**
-     * Seconds that 99 of 100 fsyncs of its log on this node took at most, in the last minutes; 0 if
-     * that is not known.
-     */
+    /** The p99 fsync time of this node's log over the last minutes, in seconds; 0 if unknown. */
     public double syncSeconds() {
         try {
             return RatisSyncTimes.seconds(server.getDivision(groupId).getMemberId());
@@ -188,7 +190,10 @@ public final class RatisGroup {
         }
     }
 
-    /** The server's state; {@link View#alive} false: the process must end. */
+    /**
+     * The group's state as this node sees it. A closed or failed group is not {@link View#alive};
+     * for the metadata group, the process must then halt.
+     */
     public View view() {
         try {
             RaftServer.Division division = server.getDivision(groupId);
@@ -217,26 +222,30 @@ public final class RatisGroup {
                     committed = commit.getCommitIndex();
                 }
             }
-            long ahead = division.getRaftLog().getLastCommittedIndex();
+            long localCommitIndex = division.getRaftLog().getLastCommittedIndex();
             voters.add(
                     new VoterView(
                             peers.voter(peer),
-                            self ? 0 : info.isLeader() ? Math.max(0, ahead - committed) : -1,
+                            self
+                                    ? 0
+                                    : info.isLeader()
+                                            ? Math.max(0, localCommitIndex - committed)
+                                            : -1,
                             self || isUp(info, peer.getId())));
         }
         return voters;
     }
 
-    /** Only a leader hears all voters, a follower only its leader. */
+    /** Only a leader hears from all voters. On a follower, only the leader counts as up. */
     private boolean isUp(DivisionInfo info, RaftPeerId peer) {
         return info.isLeader()
-                ? silence(info, peer).compareTo(UP) < 0
+                ? silence(info, peer).compareTo(UP_TIMEOUT) < 0
                 : peer.equals(info.getLeaderId());
     }
 
     /**
-     * How long this leader has not heard a voter; zero within the election timeout, which spaces
-     * the heartbeats of an idle group.
+     * The time since this leader last heard from a voter. Less than the election timeout counts as
+     * zero, because the heartbeat interval of an idle group derives from that timeout.
      */
     private Duration silence(DivisionInfo info, RaftPeerId peer) {
         for (ServerRpcProto follower : RoleInfos.of(info).getLeaderInfo().getFollowerInfoList()) {
@@ -252,8 +261,9 @@ public final class RatisGroup {
     }
 
     /**
-     * How long this node has not heard voters that should answer it: all others while it leads;
-     * while nobody does, all since somebody did; none while it follows.
+     * The time since this node last heard from each voter that should respond to it. A leader
+     * reports each follower's silence, a node without a leader reports the time since it had one
+     * for all other voters, and a follower reports nothing.
      */
     Map<RaftPeerId, Duration> silences() {
         Map<RaftPeerId, Duration> silences = new HashMap<>();
@@ -267,17 +277,19 @@ public final class RatisGroup {
                     if (!peer.getId().equals(division.getId())) {
                         silences.put(
                                 peer.getId(),
-                                info.isLeader() ? silence(info, peer.getId()) : leaderless(info));
+                                info.isLeader()
+                                        ? silence(info, peer.getId())
+                                        : timeWithoutLeader(info));
                     }
                 }
             }
         } catch (IOException closed) {
-            // It misses nobody.
+            // A closed group expects no responses.
         }
         return silences;
     }
 
-    private static Duration leaderless(DivisionInfo info) {
+    private static Duration timeWithoutLeader(DivisionInfo info) {
         RoleInfoProto role = RoleInfos.of(info);
         return Duration.ofMillis(
                 role.hasCandidateInfo()
@@ -286,44 +298,48 @@ public final class RatisGroup {
     }
 
     /**
-     * The voters that the log has agreed on, by node id.
+     * The committed voter set, sorted by node id.
      *
-     * @return empty while they are being changed, and on a node that was told of none yet
+     * @return empty during a change of voters, or if this node has not received a voter set yet
      */
     public Optional<List<Voter>> voters() {
         try {
             RaftServer.Division division = server.getDivision(groupId);
-            RaftConfiguration known = division.getRaftConf();
+            RaftConfiguration configuration = division.getRaftConf();
             boolean committed =
-                    known.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
-            boolean changing = !known.getPreviousPeers().isEmpty();
-            return changing || !committed || known.getCurrentPeers().isEmpty()
+                    configuration.getLogEntryIndex()
+                            <= division.getRaftLog().getLastCommittedIndex();
+            boolean changing = !configuration.getPreviousPeers().isEmpty();
+            return changing || !committed || configuration.getCurrentPeers().isEmpty()
                     ? Optional.empty()
-                    : Optional.of(votersOf(known.getCurrentPeers()));
+                    : Optional.of(votersOf(configuration.getCurrentPeers()));
         } catch (IOException closed) {
             return Optional.empty();
         }
     }
 
-    /** Followers learn the other voters' commit indexes from the leader's heartbeats. */
+    /**
+     * The newest configuration in the log. Followers learn the other voters' commit indexes from
+     * the leader's heartbeats.
+     */
     public GroupMembership membership() {
         try {
             RaftServer.Division division = server.getDivision(groupId);
-            RaftConfiguration known = division.getRaftConf();
-            if (known.getLogEntryIndex() < 0) {
+            RaftConfiguration configuration = division.getRaftConf();
+            if (configuration.getLogEntryIndex() < 0) {
                 return GroupMembership.UNKNOWN;
             }
             Set<Integer> committedBy = new HashSet<>();
             for (CommitInfoProto commit : division.getCommitInfos()) {
                 RaftPeerId peer = RaftPeerId.valueOf(commit.getServer().getId());
-                if (known.getPeer(peer) != null
-                        && commit.getCommitIndex() >= known.getLogEntryIndex()) {
+                if (configuration.getPeer(peer) != null
+                        && commit.getCommitIndex() >= configuration.getLogEntryIndex()) {
                     committedBy.add(RaftNames.nodeId(peer));
                 }
             }
             return new GroupMembership(
-                    votersOf(known.getCurrentPeers()),
-                    votersOf(known.getPreviousPeers()),
+                    votersOf(configuration.getCurrentPeers()),
+                    votersOf(configuration.getPreviousPeers()),
                     committedBy);
         } catch (IOException closed) {
             return GroupMembership.UNKNOWN;
@@ -335,11 +351,11 @@ public final class RatisGroup {
     }
 
     /**
-     * Has the quorum made of other voters: a compare-and-set by their names, with joint consensus.
-     * Only on the leader.
+     * Replaces the voters by joint consensus, if their peer ids are still those of {@code
+     * expected}. Only the leader can do this.
      *
-     * @return completes on a thread of Ratis once it is committed; any failure means that the
-     *     outcome is unknown, except for {@link ChangeRefusedException}
+     * @return completes on a Ratis thread once the change is committed; any failure other than
+     *     {@link ChangeRefusedException} means that the outcome is unknown
      */
     public CompletableFuture<Void> changeVoters(List<Voter> expected, List<Voter> next) {
         SetConfigurationRequest request =
@@ -355,16 +371,18 @@ public final class RatisGroup {
                                 .build());
         try {
             return server.setConfigurationAsync(request)
-                    .thenCompose(RatisGroup::changed)
+                    .thenCompose(RatisGroup::completionOf)
                     .exceptionallyCompose(
-                            failure -> CompletableFuture.failedFuture(refusal(innermost(failure))));
+                            failure ->
+                                    CompletableFuture.failedFuture(
+                                            classifyFailure(rootCause(failure))));
         } catch (IOException e) {
-            return CompletableFuture.failedFuture(refusal(e));
+            return CompletableFuture.failedFuture(classifyFailure(e));
         }
     }
 
-    /** A failure may also come in the form of a reply. */
-    private static CompletableFuture<Void> changed(RaftClientReply reply) {
+    /** Ratis can report a failure in the reply instead of failing the future. */
+    private static CompletableFuture<Void> completionOf(RaftClientReply reply) {
         return reply.isSuccess()
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.failedFuture(reply.getException());
@@ -374,8 +392,10 @@ public final class RatisGroup {
         return voters.stream().map(RaftNames::peer).toList();
     }
 
-    /** Both kinds are thrown before anything is written to the log. */
-    private static Throwable refusal(Throwable failure) {
+    /**
+     * Marks the failures that Ratis raises before it writes to the log, so their outcome is known.
+     */
+    private static Throwable classifyFailure(Throwable failure) {
         boolean nothingWritten =
                 failure instanceof SetConfigurationException
                         || failure instanceof ReconfigurationInProgressException
@@ -394,7 +414,9 @@ public final class RatisGroup {
         }
     }
 
-    /** Gives leadership to another voter that is up, if this one has it. Blocking, at most 2 s. */
+    /**
+     * If this node leads, transfers the leadership to a voter that is up. Blocks for at most 2 s.
+     */
     public void giveLeadershipAway() {
         try {
             transferLeadership(any -> true).get(2 * TRANSFER_MAX.toMillis(), TimeUnit.MILLISECONDS);
@@ -405,7 +427,9 @@ public final class RatisGroup {
         }
     }
 
-    /** The same without waiting, and only to a voter whose node id is {@code eligible}. */
+    /**
+     * If this node leads, starts a transfer to a voter that is up and whose id is {@code eligible}.
+     */
     public CompletableFuture<Void> transferLeadership(IntPredicate eligible) {
         try {
             if (info().isLeader()) {
@@ -447,9 +471,9 @@ public final class RatisGroup {
     }
 
     /**
-     * The server as this node sees it.
+     * The group as this node sees it.
      *
-     * @param leaderId -1: none known
+     * @param leaderId -1 if no leader is known
      */
     public record View(
             boolean alive, int leaderId, long term, long committedIndex, List<VoterView> voters) {
@@ -459,13 +483,13 @@ public final class RatisGroup {
     }
 
     /**
-     * One voter.
+     * One voter as this node sees it.
      *
-     * @param lag entries that it has not committed yet, -1: not known here
+     * @param lag how far its commit index is behind this node's, or -1 if this node does not know
      */
     public record VoterView(Voter voter, long lag, boolean up) {}
 
-    private static Throwable innermost(Throwable failure) {
+    private static Throwable rootCause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();

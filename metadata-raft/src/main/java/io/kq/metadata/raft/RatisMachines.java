@@ -8,16 +8,17 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * The state machines of a server's groups. Ratis asks for one for each group that it finds on the
- * disk when it starts, before anybody could open it. Any thread.
+ * The registry of a Ratis server's state machines, one per Raft group. Those of shards are created
+ * on demand, because at startup Ratis asks for the state machine of each group that it finds on
+ * disk, before kq has opened the shard. Any thread.
  */
 final class RatisMachines {
 
-    /** A cluster has no more of them; their number is fixed at its birth. */
+    /** The most coordination shards in a cluster. Their number is fixed at cluster bootstrap. */
     static final int SHARDS_MAX = 64;
 
     private final String clusterId;
-    private final ClientId ownClient;
+    private final ClientId localClientId;
     private final IntFunction<ShardEvents> shardEvents;
     private final RaftLogBudget budget;
     private final FaultHandler faults;
@@ -27,29 +28,30 @@ final class RatisMachines {
 
     RatisMachines(
             String clusterId,
-            ClientId ownClient,
+            ClientId localClientId,
             RaftEvents events,
             IntFunction<ShardEvents> shardEvents,
             RaftLogBudget budget,
             FaultHandler faults) {
         this.budget = budget;
         this.clusterId = clusterId;
-        this.ownClient = ownClient;
+        this.localClientId = localClientId;
         this.shardEvents = shardEvents;
         this.faults = faults;
         this.metadata = new MetadataState(events);
         machines.put(
                 RaftNames.groupId(clusterId),
-                new RatisStateMachine(ownClient, metadata, events, budget, faults));
+                new RatisStateMachine(localClientId, metadata, events, budget, faults));
     }
 
     MetadataState metadata() {
         return metadata;
     }
 
-    /** The state of a shard, as far as it has come here; empty before its group is open. */
+    /** The applied state of a shard on this node, which is empty until its group is open. */
     ShardState shard(int shard) {
-        RatisStateMachine unused = machines.computeIfAbsent(shardId(shard), id -> make(shard));
+        RatisStateMachine unused =
+                machines.computeIfAbsent(shardId(shard), id -> createMachine(shard));
         ShardState state = shards.get(shard);
         if (state == null) {
             throw new IllegalStateException("no state of shard " + shard);
@@ -61,28 +63,28 @@ final class RatisMachines {
         return RaftNames.shardId(clusterId, shard);
     }
 
-    private RatisStateMachine make(int shard) {
+    private RatisStateMachine createMachine(int shard) {
         ShardEvents events = shardEvents.apply(shard);
         ShardState state = new ShardState(shard, events::onApplied);
         shards.put(shard, state);
-        return new RatisStateMachine(ownClient, state, events, budget, faults);
+        return new RatisStateMachine(localClientId, state, events, budget, faults);
     }
 
-    /** What Ratis asks for. */
+    /** Ratis' lookup of a group's state machine. Throws for a group that is not of this cluster. */
     RatisStateMachine of(RaftGroupId group) {
         for (int shard = 0; shard < SHARDS_MAX && !machines.containsKey(group); shard++) {
             if (shardId(shard).equals(group)) {
-                ShardState made = shard(shard);
-                return of(group, made.name());
+                ShardState state = shard(shard);
+                return of(group, state.name());
             }
         }
         return of(group, "a group of this cluster");
     }
 
-    private RatisStateMachine of(RaftGroupId group, String what) {
+    private RatisStateMachine of(RaftGroupId group, String description) {
         RatisStateMachine machine = machines.get(group);
         if (machine == null) {
-            throw new IllegalStateException(group + " is not " + what);
+            throw new IllegalStateException(group + " is not " + description);
         }
         return machine;
     }

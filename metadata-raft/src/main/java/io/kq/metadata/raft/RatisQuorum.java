@@ -43,13 +43,20 @@ import org.apache.ratis.util.ExitUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One voter's Ratis server and its groups. Any thread. */
+/**
+ * The Ratis server of one voter. It hosts the metadata group and the coordination shards, which
+ * share its port and connections.
+ *
+ * <p>{@code start} recovers the Raft directory and installs the workarounds that
+ * docs/internals/ratis.md lists. Background threads then adapt election timeouts, watch for stalled
+ * commits, and reconnect to silent voters. Any thread may call this class.
+ */
 public final class RatisQuorum implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RatisQuorum.class);
 
     static {
-        // Where nobody else asks for its meters, Ratis makes a JMX bean of each while it starts.
+        // Without a registered reporter, Ratis creates a JMX bean for each metric at startup.
         MetricRegistries.global().addReporterRegistration(meters -> {}, meters -> {});
     }
 
@@ -65,37 +72,38 @@ public final class RatisQuorum implements AutoCloseable {
     private final Map<Integer, RatisShard> shards = new ConcurrentHashMap<>();
 
     /**
-     * A write waits for the server's lock: on the thread that applies entries, where an append
-     * completes, it could wait for somebody who waits for that thread. Few wait here: the
-     * controller writes one batch after the other.
+     * Writes the empty entries that announce a commit. An append completes on the thread that
+     * applies entries, and a write from there could deadlock: it takes the server's lock, whose
+     * holder may be waiting for that thread. The queue stays short, because the controller writes
+     * one batch at a time.
      */
     private final ExecutorService announcements = Threads.bounded("kq-announce", 1, 1_000);
 
     /**
-     * A voter that was not heard for so long, in no group, is called on a new connection. Ratis
-     * alone would go on with the one it has until the system gives that up: a quarter of an hour
-     * after a machine went without a word, and all that time the same voter at a new address would
-     * hear from nobody.
+     * After this much silence in all groups, the connection to a voter is reopened. Ratis would
+     * keep a connection to a vanished machine until TCP gives up, after about 15 minutes, and until
+     * then the same voter at a new address would get no requests.
      */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
     private static final Duration CERTIFICATE_CHECK = Duration.ofSeconds(1);
 
-    private final ScheduledExecutorService calls = Threads.scheduler("kq-raft-calls");
+    private final ScheduledExecutorService connectionExecutor = Threads.scheduler("kq-raft-calls");
 
-    /** Apart from {@link #calls}, which can wait for seconds. */
-    private final ScheduledExecutorService elections = Threads.scheduler("kq-raft-elections");
+    /** Separate from {@link #connectionExecutor}, which can wait for seconds. */
+    private final ScheduledExecutorService electionExecutor =
+            Threads.scheduler("kq-raft-elections");
 
-    /** Apart from {@link #elections}, which must not wait for a group's lock. */
-    private final ScheduledExecutorService commits = Threads.scheduler("kq-raft-commits");
+    /** Separate from {@link #electionExecutor}, which must not wait for a group's lock. */
+    private final ScheduledExecutorService commitExecutor = Threads.scheduler("kq-raft-commits");
 
-    /** When {@link #callSilentVoters} last looked. Only its thread uses it. */
+    /** When {@link #reconnectSilentVoters} last ran its check. Only its thread uses it. */
     private long silenceCheckedNanos = Clock.system().nanoTime();
 
-    /** No shard is opened any more. Guarded by this. */
+    /** Once set, no further shard is opened. Guarded by this. */
     private boolean closing;
 
-    /** What a start writes before Ratis looks at the free space. */
+    /** The most that startup writes before Ratis checks the free space. */
     private static final long START_BYTES_MAX = 1 << 20;
 
     private RatisQuorum(
@@ -117,9 +125,10 @@ public final class RatisQuorum implements AutoCloseable {
         this.metadata = new RatisGroup(server, peers, RaftNames.groupId(clusterId), clientId);
     }
 
-    /** May wait for seconds for the end of a connection. */
-    private void callSilentVoters() {
-        // A new connection ends the vote requests on the old one, so slow rounds get their time.
+    /** Reconnects to the silent voters. Closing a connection can block for seconds. */
+    private void reconnectSilentVoters() {
+        // Reconnecting cancels pending vote requests, so wait for election rounds that have backed
+        // off.
         long now = Clock.system().nanoTime();
         if (now - silenceCheckedNanos < timeouts.backedOffRound().multipliedBy(2).toNanos()) {
             return;
@@ -151,20 +160,27 @@ public final class RatisQuorum implements AutoCloseable {
         shards.values().forEach(shard -> shard.group().checkCommits());
     }
 
-    private void startUpkeep(RaftConfig config, Optional<RaftPortTls> tls) {
-        every(commits, CommitWatch.INTERVAL, this::checkCommits);
-        every(elections, config.electionTimeoutMin(), () -> timeouts.adapt(server));
-        every(calls, SILENCE_MAX, this::callSilentVoters);
-        tls.ifPresent(port -> every(calls, CERTIFICATE_CHECK, () -> checkCertificates(port)));
+    private void startBackgroundTasks(RaftConfig config, Optional<RaftPortTls> tls) {
+        schedulePeriodic(commitExecutor, CommitWatch.INTERVAL, this::checkCommits);
+        schedulePeriodic(
+                electionExecutor, config.electionTimeoutMin(), () -> timeouts.adapt(server));
+        schedulePeriodic(connectionExecutor, SILENCE_MAX, this::reconnectSilentVoters);
+        tls.ifPresent(
+                port ->
+                        schedulePeriodic(
+                                connectionExecutor,
+                                CERTIFICATE_CHECK,
+                                () -> checkCertificates(port)));
     }
 
-    private static void every(ScheduledExecutorService thread, Duration interval, Runnable task) {
+    private static void schedulePeriodic(
+            ScheduledExecutorService thread, Duration interval, Runnable task) {
         long millis = interval.toMillis();
         var unused = thread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Who this voter is, and where the voters are.
+     * This voter's identity, and the current addresses of the voters.
      *
      * @param addresses override the addresses in the Raft logs
      */
@@ -174,7 +190,7 @@ public final class RatisQuorum implements AutoCloseable {
         }
     }
 
-    /** Starts a server whose voters are where {@code config} has them. */
+    /** Starts a server with the voter addresses in {@code config}. */
     public static RatisQuorum start(
             String clusterId,
             int nodeId,
@@ -189,12 +205,12 @@ public final class RatisQuorum implements AutoCloseable {
     }
 
     /**
-     * Starts the server: reads snapshot and log, joins the others. Blocking; does not wait for a
-     * leader. Events may come before this returns.
+     * Loads the snapshots and logs, and starts the server. Blocks, but does not wait for a leader.
+     * Events may arrive before this returns.
      *
-     * @param shardEvents for each coordination shard, by its number; asked once for each that is on
-     *     the disk already, or is opened later
-     * @throws IOException the directory is damaged, its disk is full, or the port is taken
+     * @param shardEvents supplies the listener of a shard by its number; called once for each shard
+     *     that is on disk or is opened later
+     * @throws IOException if the directory is corrupt, its disk is full, or the port is in use
      */
     public static RatisQuorum start(
             Member member,
@@ -204,7 +220,7 @@ public final class RatisQuorum implements AutoCloseable {
             FaultHandler faults)
             throws IOException {
         String clusterId = member.clusterId();
-        keepRatisFromEndingTheProcess();
+        disableRatisSystemExit();
         requireSpace(config.directory());
         RaftLogBudget budget = RaftRecovery.recover(config);
         EmptyShards.hide(config.directory(), RaftNames.groupId(clusterId));
@@ -260,14 +276,16 @@ public final class RatisQuorum implements AutoCloseable {
                     "cannot read the metadata in "
                             + config.directory()
                             + ": "
-                            + innermost(e).getMessage(),
+                            + rootCause(e).getMessage(),
                     e);
         }
-        quorum.startUpkeep(config, tls);
+        quorum.startBackgroundTasks(config, tls);
         return quorum;
     }
 
-    /** Ratis asks for it too, and takes a directory with less for a damaged one. */
+    /**
+     * Checks the free space first, because Ratis would report a full disk as a corrupt directory.
+     */
     private static void requireSpace(Path directory) throws IOException {
         Files.createDirectories(directory);
         long free = Files.getFileStore(directory).getUsableSpace();
@@ -282,7 +300,7 @@ public final class RatisQuorum implements AutoCloseable {
         }
     }
 
-    private static Throwable innermost(Throwable failure) {
+    private static Throwable rootCause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
@@ -291,19 +309,21 @@ public final class RatisQuorum implements AutoCloseable {
     }
 
     /**
-     * A taken port makes Ratis call System.exit; told not to, it throws. Saying so installs its own
-     * handler of uncaught exceptions for the whole process, which is none of its business.
+     * Makes Ratis throw instead of calling System.exit if the port is in use. Disabling the exit
+     * also installs Ratis' own default handler of uncaught exceptions, so the previous handler is
+     * restored.
      */
-    private static synchronized void keepRatisFromEndingTheProcess() {
-        Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
+    private static synchronized void disableRatisSystemExit() {
+        Thread.UncaughtExceptionHandler previousHandler =
+                Thread.getDefaultUncaughtExceptionHandler();
         ExitUtils.disableSystemExit();
-        Thread.setDefaultUncaughtExceptionHandler(own);
+        Thread.setDefaultUncaughtExceptionHandler(previousHandler);
     }
 
     /** Dials these voters at these addresses from here on, in all groups. Does not block. */
     public void locate(List<Voter> voters) {
         try {
-            calls.execute(() -> peers.locate(voters));
+            connectionExecutor.execute(() -> peers.locate(voters));
         } catch (RejectedExecutionException closed) {
             LOG.debug("Ignored voter addresses, the server is closed");
         }
@@ -339,19 +359,21 @@ public final class RatisQuorum implements AutoCloseable {
         leaders.setStalled(stalled);
     }
 
-    /** Starts to give every shard that this node leads to one of these voters. */
+    /**
+     * Starts to transfer the leadership of every shard that this node leads to one of these voters.
+     */
     public void transferShards(Set<Integer> successors) {
         for (RatisShard shard : shards.values()) {
             var unused = shard.group().transferLeadership(successors::contains);
         }
     }
 
-    /** With all entries that are applied here. */
+    /** The metadata image with all entries that this node has applied. */
     public MetadataImage image() {
         return machines.metadata().image();
     }
 
-    /** The group whose log is the metadata. */
+    /** The Raft group of the cluster metadata. */
     public RatisGroup metadata() {
         return metadata;
     }
@@ -363,17 +385,17 @@ public final class RatisQuorum implements AutoCloseable {
      */
     public CompletableFuture<AppliedEntry> append(MetadataBatch batch) {
         CompletableFuture<AppliedEntry> applied = metadata.append(BatchCodec.encode(batch));
-        // Brokers follow the image of any voter.
+        // Brokers read the metadata from any voter, so followers must apply the batch promptly.
         var unused = applied.thenRunAsync(metadata::announceCommitted, announcements);
         return applied;
     }
 
     /**
-     * Has this node keep a coordination shard, if it does not yet. Blocking.
+     * Opens a coordination shard on this node, unless it is open already. Blocking.
      *
-     * @param voters of the shard as it begins; none: its leader will take this node in
-     * @throws IOException it cannot be written
-     * @throws RejectedExecutionException this is being closed
+     * @param voters the shard's initial voters; empty if its leader will add this node
+     * @throws IOException if the shard's directory cannot be written
+     * @throws RejectedExecutionException if this server is closing
      */
     public synchronized RatisShard openShard(int shard, List<Voter> voters) throws IOException {
         if (closing) {
@@ -413,7 +435,7 @@ public final class RatisQuorum implements AutoCloseable {
                                 machines.shard(number)));
     }
 
-    /** Gives leaderships to other voters that are up; then stops with snapshots. */
+    /** Transfers this node's leaderships to voters that are up, then takes snapshots and stops. */
     @Override
     public void close() {
         shards.values().forEach(shard -> shard.group().giveLeadershipAway());
@@ -421,7 +443,7 @@ public final class RatisQuorum implements AutoCloseable {
         stop(RatisStateMachine.Stopping.CLEANLY);
     }
 
-    /** Stops as if the process had died: no transfer, no snapshot. For tests of what follows. */
+    /** Stops without leadership transfers or snapshots, for tests that simulate a crash. */
     public void abandon() {
         stop(RatisStateMachine.Stopping.ABRUPTLY);
     }
@@ -433,9 +455,9 @@ public final class RatisQuorum implements AutoCloseable {
         }
         machines.stopping(how);
         announcements.shutdownNow();
-        calls.shutdownNow();
-        elections.shutdownNow();
-        commits.shutdown();
+        connectionExecutor.shutdownNow();
+        electionExecutor.shutdownNow();
+        commitExecutor.shutdown();
         leaders.close();
         try {
             server.close();

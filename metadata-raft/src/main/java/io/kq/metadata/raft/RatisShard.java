@@ -6,7 +6,9 @@ import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
 import java.util.concurrent.CompletableFuture;
 
-/** One coordination shard on this node. Any thread. */
+/**
+ * This node's replica of a coordination shard: its Raft group and its applied state. Any thread.
+ */
 public final class RatisShard {
 
     private final RatisGroup group;
@@ -17,12 +19,11 @@ public final class RatisShard {
         this.state = state;
     }
 
-    /** Its log, leader and voters. */
     public RatisGroup group() {
         return group;
     }
 
-    /** With all entries that are applied here. */
+    /** The image with all entries that this node has applied. */
     public ShardImage image() {
         return state.image();
     }

@@ -41,10 +41,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis' view of a replicated state: applies entries on the updater's thread, in the order of the
- * log. All decisions are elsewhere; here are the places where Ratis would go on as half a server,
- * and the process must end instead, and those where it would count on files that it has not synced
- * (ADR 52).
+ * Adapts a {@link RaftState} to Ratis' state machine interface. Ratis' updater thread applies the
+ * entries in log order; other callbacks arrive on other Ratis threads.
+ *
+ * <p>This class also triggers snapshots and log purges, and closes two gaps in Ratis. It reports a
+ * fatal fault where Ratis would leave the process running with a dead group, and it syncs the files
+ * and directories that Ratis relies on without syncing them (ADR 52).
  */
 final class RatisStateMachine extends BaseStateMachine {
 
@@ -52,10 +54,10 @@ final class RatisStateMachine extends BaseStateMachine {
 
     private static final long PURGE_TIMEOUT_SECONDS = 5;
 
-    /** How the server is being stopped, which is what makes a stop no fault. */
+    /** Whether kq itself is stopping the server, in which case a closing group is not a fault. */
     enum Stopping {
         NOT,
-        /** With a last snapshot. */
+        /** With a final snapshot. */
         CLEANLY,
         /** As if the process died: nothing is written. */
         ABRUPTLY
@@ -63,7 +65,7 @@ final class RatisStateMachine extends BaseStateMachine {
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
     private final CacheEviction cacheEviction = new CacheEviction();
-    private final ClientId ownClient;
+    private final ClientId localClientId;
     private final GroupEvents events;
     private final FaultHandler faults;
     private final SnapshotWriter snapshots;
@@ -78,22 +80,22 @@ final class RatisStateMachine extends BaseStateMachine {
     /** The last entry of the newest snapshot that was loaded or begun. Updater's thread. */
     private long snapshotBegunIndex = RaftLog.INVALID_LOG_INDEX;
 
-    /** Of the entries applied after it. Updater's thread. */
+    /** The size of the entries applied since that snapshot. Updater's thread. */
     private long bytesSinceSnapshot;
 
-    /** Of the last configuration entry: the first entry of a leader's term is one. */
+    /** The term of the last applied configuration entry. Each leader's term starts with one. */
     private long configurationTerm;
 
     private volatile Stopping stopping = Stopping.NOT;
 
     RatisStateMachine(
-            ClientId ownClient,
+            ClientId localClientId,
             RaftState state,
             GroupEvents events,
             RaftLogBudget budget,
             FaultHandler faults) {
         this.budget = budget;
-        this.ownClient = ownClient;
+        this.localClientId = localClientId;
         this.state = state;
         this.events = events;
         this.faults = faults;
@@ -135,18 +137,21 @@ final class RatisStateMachine extends BaseStateMachine {
         getLifeCycle()
                 .startAndTransition(
                         () -> {
-                            beginRestored(raftDirectory);
+                            installRestoredState(raftDirectory);
                             load();
                         },
                         IOException.class);
     }
 
-    /** A log that has no snapshot yet begins with what its cluster was restored from, if it was. */
-    private void beginRestored(Path raftDirectory) throws IOException {
-        Path first = FirstState.of(raftDirectory, state.name());
-        if (storage.getLatestSnapshot() == null && Files.exists(first)) {
+    /**
+     * In a restored cluster, installs the restored state as the first snapshot of a group that has
+     * none.
+     */
+    private void installRestoredState(Path raftDirectory) throws IOException {
+        Path restoredState = FirstState.of(raftDirectory, state.name());
+        if (storage.getLatestSnapshot() == null && Files.exists(restoredState)) {
             snapshots.writeNow(
-                    file -> DurableFile.replace(file, out -> Files.copy(first, out)),
+                    file -> DurableFile.replace(file, out -> Files.copy(restoredState, out)),
                     TermIndex.valueOf(FirstState.TERM, FirstState.INDEX));
         }
     }
@@ -157,7 +162,10 @@ final class RatisStateMachine extends BaseStateMachine {
         return initialized == null ? DataApi.DEFAULT : initialized;
     }
 
-    /** Asked before each heartbeat: a storage that has none yet would look for files each time. */
+    /**
+     * Ratis calls this before each heartbeat. Without a snapshot, its storage would search the
+     * directory each time, so that lookup is skipped.
+     */
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
@@ -175,7 +183,10 @@ final class RatisStateMachine extends BaseStateMachine {
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
-    /** The leader sent a snapshot. The cached one is older: it must be looked for. */
+    /**
+     * Loads a snapshot that the leader sent. The storage has cached an older one, so it must
+     * reload.
+     */
     @Override
     public void reinitialize() throws IOException {
         sync("installed snapshot", group -> DurableFile.syncDirectory(group.root()));
@@ -198,11 +209,11 @@ final class RatisStateMachine extends BaseStateMachine {
         LOG.info("Loaded snapshot of={} index={}", state.name(), latest.getIndex());
     }
 
-    /** Only this process' own controller writes, whoever else finds the port. */
+    /** Rejects all writes but those of this process' own controller and coordinators. */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
-        if (!request.getClientId().equals(ownClient)) {
+        if (!request.getClientId().equals(localClientId)) {
             transaction.setException(new IOException("only the controller writes"));
         }
         return transaction;
@@ -213,7 +224,7 @@ final class RatisStateMachine extends BaseStateMachine {
         LogEntryProto entry = transaction.getLogEntry();
         ByteString content = entry.getStateMachineLogEntry().getLogData();
         if (content.isEmpty()) {
-            // Only told that the one before it is committed.
+            // An empty entry only advances the commit index.
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
             return CompletableFuture.completedFuture(Message.EMPTY);
         }
@@ -226,7 +237,7 @@ final class RatisStateMachine extends BaseStateMachine {
                     EntryReply.toMessage(
                             new AppliedEntry(entry.getIndex(), entry.getTerm(), ignored)));
         } catch (RuntimeException | Error e) {
-            // Would close the division on each replica and leave the processes up, half dead.
+            // Ratis would close the group on every replica, but leave the processes running.
             faults.onFault(state.name() + " entry " + entry.getIndex(), e);
             throw e;
         }
@@ -276,7 +287,7 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Called at a stop only. Ratis purges the log up to the index that this returns. */
+    /** Called only at shutdown. Ratis purges the log up to the index that this returns. */
     @Override
     public long takeSnapshot() throws IOException {
         TermIndex applied = getLastAppliedTermIndex();
@@ -308,8 +319,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Under Ratis' own lock, before this node acts in the leader's term: that term, and a leader's
-     * vote for itself, must survive a power cut. Events are only handed over.
+     * Syncs the term, and a leader's vote for itself, before this node acts in that term, so that
+     * both survive a power cut. Runs under Ratis' lock, so the listener must not block.
      */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, @Nullable RaftPeerId leader) {
@@ -356,7 +367,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * For callbacks that cannot throw an IOException. Ratis must not go on as if it were synced.
+     * For callbacks that cannot throw an IOException. A failure is fatal, because Ratis must not
+     * continue as if the data were durable.
      */
     private void sync(String what, Sync sync) {
         try {

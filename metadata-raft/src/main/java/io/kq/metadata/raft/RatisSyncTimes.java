@@ -12,8 +12,8 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.thirdparty.com.codahale.metrics.Timer;
 
 /**
- * How long Ratis takes to bring a log to the disk, as it measures it: a leader whose disk is slow
- * loses its leadership, and nothing else says why. Any thread.
+ * Reads the fsync latency of a Raft log from Ratis' metrics. A leader with a slow disk loses its
+ * leadership, and nothing else shows the cause. Any thread.
  */
 final class RatisSyncTimes {
 
@@ -21,15 +21,15 @@ final class RatisSyncTimes {
 
     private RatisSyncTimes() {}
 
-    /** What 99 of 100 syncs took at most in the last minutes; 0 before the first. */
+    /** The p99 sync time over the last minutes, in seconds; 0 before the first sync. */
     static double seconds(RaftGroupMemberId log) {
         for (RatisMetricRegistry registry : MetricRegistries.global().getMetricRegistries()) {
-            if (registry instanceof RatisMetricRegistryImpl meters
+            if (registry instanceof RatisMetricRegistryImpl metrics
                     && isOf(log, registry.getMetricRegistryInfo())) {
                 return seconds(
-                        meters.getDropWizardMetricRegistry()
+                        metrics.getDropWizardMetricRegistry()
                                 .getTimers(
-                                        (name, meter) ->
+                                        (name, metric) ->
                                                 name.endsWith(
                                                         SegmentedRaftLogMetrics
                                                                 .RAFT_LOG_FLUSH_TIME))

@@ -10,23 +10,28 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A coordination shard's groups as its log has them, and whoever is told of each change. */
+/**
+ * The state machine of a coordination shard. It applies each entry to an immutable {@link
+ * ShardImage}, and passes the new image to a listener.
+ */
 final class ShardState implements RaftState {
 
     private final int shard;
-    private final Consumer<ShardImage> applied;
+    private final Consumer<ShardImage> listener;
 
-    /** With all entries that are applied. Written by the updater's thread. */
+    /**
+     * Includes all applied entries. Written by Ratis' state machine updater, read by any thread.
+     */
     private volatile ShardImage image = ShardImage.EMPTY;
 
     /**
-     * Nothing is applied yet.
+     * Creates an empty state.
      *
-     * @param applied told of each image, on a thread of Ratis: to be handed over at once
+     * @param listener receives each new image on a Ratis thread, and must not block
      */
-    ShardState(int shard, Consumer<ShardImage> applied) {
+    ShardState(int shard, Consumer<ShardImage> listener) {
         this.shard = shard;
-        this.applied = applied;
+        this.listener = listener;
     }
 
     ShardImage image() {
@@ -44,7 +49,7 @@ final class ShardState implements RaftState {
         ShardImage before = image;
         boolean ignored = before.ignores(batch, term);
         image = before.after(batch, index, term);
-        applied.accept(image);
+        listener.accept(image);
         return ignored;
     }
 
@@ -56,7 +61,7 @@ final class ShardState implements RaftState {
     @Override
     public void load(Path snapshot) throws IOException {
         image = ShardSnapshotFile.read(snapshot);
-        applied.accept(image);
+        listener.accept(image);
     }
 
     @Override

@@ -20,7 +20,10 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes snapshots of immutable states beside apply, one at a time. */
+/**
+ * Writes the snapshots of one Raft group on a background thread, one at a time. A captured state is
+ * immutable, so Ratis keeps applying entries meanwhile.
+ */
 final class SnapshotWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
@@ -38,7 +41,7 @@ final class SnapshotWriter implements AutoCloseable {
     private final FaultHandler faults;
     private final ExecutorService executor;
 
-    /** Index of the newest snapshot that is durable. Grows. */
+    /** The index of the newest durable snapshot. It never decreases. */
     private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** Size of that snapshot's file. */
@@ -54,7 +57,9 @@ final class SnapshotWriter implements AutoCloseable {
         this.executor = Threads.single("kq-" + name + "-snapshot");
     }
 
-    /** A snapshot was loaded, or installed by the leader. */
+    /**
+     * Records a durable snapshot: one that was loaded, installed by the leader, or just written.
+     */
     synchronized void startsFrom(long index, Path file) throws IOException {
         if (index > durableIndex) {
             durableBytes = Files.size(file);
@@ -79,7 +84,7 @@ final class SnapshotWriter implements AutoCloseable {
         return durableIndex != RaftLog.INVALID_LOG_INDEX;
     }
 
-    /** Begins to write; none may be in progress. Updater's thread. */
+    /** Starts a background write. None may be in progress. Called on Ratis' updater thread. */
     void writeLater(RaftState.Snapshot snapshot, TermIndex applied) {
         writing = true;
         executor.execute(
@@ -117,7 +122,7 @@ final class SnapshotWriter implements AutoCloseable {
         LOG.info("Wrote snapshot of={} index={}", name, applied.getIndex());
     }
 
-    /** Waits for the one that is being written. */
+    /** Waits up to 30 s for a write in progress. */
     @Override
     public void close() {
         executor.shutdown();

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * When one follower stands for election after its leader has refused a connection. The followers
- * take turns, so that they do not split the vote. Pure.
+ * Decides when one follower starts an election after its leader has refused a connection. The
+ * followers take turns, so that they do not split the vote. Pure.
  *
  * @param term the lost leader's
  * @param rank this follower's place among the successors, from 0

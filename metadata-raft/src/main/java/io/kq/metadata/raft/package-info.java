@@ -1,6 +1,6 @@
 /**
- * The adapter to Apache Ratis: log, state machine, snapshots. The only room with Ratis, its terms
- * and indexes. May call record, image, publish, codec.
+ * The adapter to Apache Ratis: Raft logs, state machines and snapshots. No other package uses
+ * Ratis' types. The entry point is {@link io.kq.metadata.raft.RatisQuorum}.
  */
 @NullMarked
 package io.kq.metadata.raft;

@@ -71,14 +71,14 @@ class LogTailRepairTest {
     }
 
     @Test
-    void wholeSegmentIsLeftAlone() throws Exception {
+    void intactSegmentIsLeftAlone() throws Exception {
         assertLeftAlone(segment(10, 300, 20));
         assertLeftAlone(segment());
         assertLeftAlone(Arrays.copyOf(segment(10), 8 + entry(10).length));
     }
 
     @Test
-    void zeroedTailOfTheLastEntryIsCutOffAtItsBeginning() throws Exception {
+    void lastEntryWithAZeroedTailIsTruncated() throws Exception {
         int begin = 8 + entry(10).length;
         for (int kept = 2; kept < 302; kept++) {
             byte[] content = segment(10, 300);
@@ -172,7 +172,7 @@ class LogTailRepairTest {
     }
 
     @Test
-    void closedSegmentIsNotLookedAt() throws Exception {
+    void closedSegmentIsNotChecked() throws Exception {
         byte[] content = segment(10, 300);
         Arrays.fill(content, 100, content.length, (byte) 0);
         Path closed = directory.resolve("group/current/log_0-5");
@@ -183,7 +183,7 @@ class LogTailRepairTest {
     }
 
     @Test
-    void directoryThatIsNotThereIsNothingToRepair() throws Exception {
+    void missingDirectoryNeedsNoRepair() throws Exception {
         LogTailRepair.repair(new GroupDirectory(directory.resolve("none")));
         assertThat(directory.resolve("none")).doesNotExist();
     }

@@ -115,7 +115,7 @@ class LostAcknowledgementIT {
 
     @Test
     @Tag("slow")
-    void theQuietBetweenSlowHeartbeatsIsNoLoss() throws Exception {
+    void votersStayUpBetweenInfrequentHeartbeats() throws Exception {
         Duration electionTimeout = Duration.ofSeconds(5);
         RatisGroup leader = start(electionTimeout).metadata();
         eventually("a ready leader", Duration.ofSeconds(60), () -> leader.readyTerm().isPresent());

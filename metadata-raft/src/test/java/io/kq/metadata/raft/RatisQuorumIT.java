@@ -164,7 +164,7 @@ class RatisQuorumIT {
 
     /** Else they would apply it with the next heartbeat, a quarter of a second later. */
     @Test
-    void otherVotersAreToldAtOnceThatABatchIsCommitted() throws Exception {
+    void followersLearnOfACommitAtOnce() throws Exception {
         try (RatisQuorum quorum = start()) {
             AppliedEntry batch = append(quorum, awaitTerm(quorum));
 
@@ -217,7 +217,7 @@ class RatisQuorumIT {
     }
 
     @Test
-    void tornTailOfZerosIsCutOffAndTheVoterStarts() throws Exception {
+    void tornTailOfZerosIsTruncatedAndTheVoterStarts() throws Exception {
         fillAndKill(20);
         Path segment = openSegment();
         long end = endOfEntries(segment);
@@ -259,7 +259,7 @@ class RatisQuorumIT {
     }
 
     @Test
-    void takenPortIsSaid() throws Exception {
+    void startFailsIfThePortIsInUse() throws Exception {
         try (ServerSocket taken =
                 new ServerSocket(config.bindPort(), 1, InetAddress.getLoopbackAddress())) {
             assertThat(taken.isBound()).isTrue();
@@ -268,7 +268,7 @@ class RatisQuorumIT {
     }
 
     @Test
-    void entryThatThisVersionDoesNotKnowEndsTheProcess() {
+    void undecodableEntryIsAFatalFault() {
         RatisStateMachine machine =
                 new RatisStateMachine(
                         ClientId.randomId(),
@@ -282,7 +282,7 @@ class RatisQuorumIT {
     }
 
     @Test
-    void whateverEndsTheServerButUsIsTold() {
+    void logFailureAndUnrequestedCloseAreReported() {
         AtomicInteger closed = new AtomicInteger();
         RatisStateMachine machine =
                 new RatisStateMachine(

@@ -147,7 +147,7 @@ class RatisShardIT {
     }
 
     @Test
-    void eachShardKeepsItsOwnGroupsOverAKillAndAStop() throws Exception {
+    void eachShardKeepsItsGroupsAcrossACrashAndARestart() throws Exception {
         try (RatisQuorum quorum = start()) {
             RatisShard first = quorum.openShard(0, config.voters());
             RatisShard second = quorum.openShard(1, config.voters());

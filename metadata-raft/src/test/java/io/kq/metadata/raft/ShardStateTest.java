@@ -40,7 +40,7 @@ class ShardStateTest {
     }
 
     @Test
-    void appliesEntriesAndTellsOfEach() {
+    void appliesEntriesAndNotifiesTheListener() {
         assertThat(state.name()).isEqualTo("shard-2");
         assertThat(state.appliedIndex()).isEqualTo(-1);
         assertThat(state.apply(entry(3, 1, 5), 10, 3)).isFalse();
@@ -51,7 +51,7 @@ class ShardStateTest {
     }
 
     @Test
-    void goesOnFromItsSnapshotAsIfNothingHadHappened() throws IOException {
+    void resumesFromASnapshotWithTheSameState() throws IOException {
         state.apply(entry(3, 1, 5), 10, 3);
         RaftState.Snapshot captured = state.capture();
         state.apply(entry(3, 2, 6), 11, 3);

@@ -26,7 +26,7 @@ class SilentVoterIT {
     @TempDir Path temporary;
 
     @Test
-    void voterWhoseConnectionsWereForgottenHearsTheLeaderAgain() throws Exception {
+    void leaderReconnectsToASilentVoter() throws Exception {
         List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
         List<RatisQuorum> voters = new ArrayList<>();
         try (TcpProxy network = new TcpProxy(ports.get(LAST))) {
