@@ -1,13 +1,13 @@
 package io.kq.metadata.shard;
 
 /**
- * How far a group has come in a partition.
+ * A group's committed offset in one partition.
  *
- * @param offset of the next record to be read. From {@code metadata.version} 7 it may be negative:
+ * @param offset the next record to consume. From {@code metadata.version} 7 it may be negative:
  *     {@link #EARLIEST}, or any other value for no position
- * @param leaderEpoch in which the record before it was written, -1: not known
- * @param metadata the committer's own words, perhaps empty
- * @param atMillis when it was committed
+ * @param leaderEpoch the epoch of the record before the offset, or -1 if unknown
+ * @param metadata the client's commit metadata, possibly empty
+ * @param atMillis the wall-clock time of the commit
  */
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long atMillis, OffsetAuthor author) {
@@ -15,10 +15,10 @@ public record CommittedOffset(
     /** What Kafka's clients commit to have a partition consumed from its log start offset. */
     public static final long EARLIEST = -2;
 
-    /** With its partition and its place in the map of a group. */
+    /** The heap of one offset without its metadata, including its partition and its map entry. */
     private static final int HELD_BYTES = 256;
 
-    /** A character takes one byte or two, in memory. */
+    /** The worst case: a string takes one or two bytes of heap per character. */
     private static final int CHARACTER_BYTES = 2;
 
     /** Without a recorded author. */
@@ -31,7 +31,7 @@ public record CommittedOffset(
         return offset >= 0 || offset == EARLIEST;
     }
 
-    /** What it takes of each voter's memory, at most. */
+    /** An upper bound of the heap that this offset takes on each voter. */
     public long heldBytes() {
         return HELD_BYTES + (long) CHARACTER_BYTES * metadata.length();
     }

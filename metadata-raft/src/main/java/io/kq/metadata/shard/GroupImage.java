@@ -13,14 +13,15 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
 /**
- * A group with all that its shard keeps of it. Immutable.
+ * The replicated state of one group of any type. Immutable.
  *
- * @param group its members and who owns what
- * @param topics what it knows of them; only a consumer group tracks its topics
- * @param offsets what it has committed
+ * @param group the members and their assignments
+ * @param topics the topics that the group remembers, in order to recognize new partitions; only a
+ *     consumer group tracks them
+ * @param offsets the committed offsets
  * @param pending offsets in transactions that have no outcome yet
- * @param changedAtMillis when its epoch grew the last time, wall clock: since then at least it has
- *     had no members, if it has none
+ * @param changedAtMillis the wall-clock time of the last change of the group's epoch or status. An
+ *     empty group has had no members since then
  */
 public record GroupImage(
         Group group,
@@ -29,7 +30,7 @@ public record GroupImage(
         PendingOffsets pending,
         long changedAtMillis) {
 
-    /** Without members and without offsets. */
+    /** A consumer group without members or offsets. */
     static GroupImage empty(String id) {
         return new GroupImage(
                 ConsumerGroup.empty(id),
@@ -44,12 +45,12 @@ public record GroupImage(
         return group.asConsumer();
     }
 
-    /** The group if it is a consumer group, for code that passes over those of other types. */
+    /** The group if it is a consumer group, for code that skips other types. */
     public Optional<ConsumerGroup> ifConsumer() {
         return group instanceof ConsumerGroup consumer ? Optional.of(consumer) : Optional.empty();
     }
 
-    /** The same for a share group. */
+    /** The group if it is a share group. */
     public Optional<ShareGroup> ifShare() {
         return group instanceof ShareGroup share ? Optional.of(share) : Optional.empty();
     }
@@ -65,7 +66,8 @@ public record GroupImage(
 
     /**
      * Whether it has had neither members nor commits for {@code retention} (rule 14). As in Kafka,
-     * a share group never is: a queue would skip the records that arrived while it was stopped.
+     * a share group never expires: a queue would skip the records that arrived while it was
+     * stopped.
      */
     public boolean isAbandoned(Duration retention, long nowMillis) {
         return group.isEmpty()
@@ -74,7 +76,7 @@ public record GroupImage(
                 && nowMillis - lastUsedMillis() >= retention.toMillis();
     }
 
-    /** What its offsets take of each voter's memory. */
+    /** The heap that its committed and pending offsets take on each voter. */
     long offsetBytes() {
         return offsets.values().stream().mapToLong(CommittedOffset::heldBytes).sum()
                 + pending.heldBytes();
@@ -90,7 +92,7 @@ public record GroupImage(
         return all;
     }
 
-    /** When it had members or commits the last time, as far as is written; wall clock. */
+    /** The wall-clock time of the group's last change or commit, according to the log. */
     public long lastUsedMillis() {
         long last = changedAtMillis;
         for (CommittedOffset offset : offsets.values()) {

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What has to be written down so that one group becomes another one. Pure. */
+/** Computes the records that turn one state of a consumer group into another. Pure. */
 public final class GroupRecords {
 
     private GroupRecords() {}
 
     /**
-     * Nothing if both are the same: a decision without effect writes nothing.
+     * Returns only the differences, so a decision without effect writes nothing.
      *
-     * @param atMillis when it becomes another one, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     public static List<ShardRecord> between(
             ConsumerGroup before, ConsumerGroup after, long atMillis) {
@@ -35,23 +35,23 @@ public final class GroupRecords {
                     new GroupChanged(
                             id, after.epoch(), after.reason(), after.partitionCounts(), atMillis));
         }
-        boolean epochGrows = !records.isEmpty();
+        boolean groupChanged = !records.isEmpty();
         before.members().keySet().stream()
                 .filter(member -> !after.members().containsKey(member))
                 .forEach(member -> records.add(new MemberRemoved(id, member)));
         after.members()
                 .forEach(
                         (memberId, member) -> {
-                            GroupMember known = before.members().get(memberId);
-                            GroupMember moved =
-                                    known != null && epochGrows
-                                            ? known.inEpoch(after.epoch())
-                                            : known;
-                            if (!member.equals(moved)) {
+                            GroupMember previous = before.members().get(memberId);
+                            GroupMember implied =
+                                    previous != null && groupChanged
+                                            ? previous.inEpoch(after.epoch())
+                                            : previous;
+                            if (!member.equals(implied)) {
                                 records.add(new MemberChanged(id, member));
                             }
                         });
-        shares(id, before.target(), after.target(), records);
+        addTargetChanges(id, before.target(), after.target(), records);
         return records;
     }
 
@@ -69,16 +69,17 @@ public final class GroupRecords {
         return records;
     }
 
-    private static void shares(String id, Shares before, Shares after, List<ShardRecord> records) {
-        Map<String, Set<TopicIdPartition>> former = before.byMember();
-        former.keySet().stream()
+    private static void addTargetChanges(
+            String id, Shares before, Shares after, List<ShardRecord> records) {
+        Map<String, Set<TopicIdPartition>> previousTarget = before.byMember();
+        previousTarget.keySet().stream()
                 .filter(member -> !after.byMember().containsKey(member))
                 .forEach(member -> records.add(new ShareRemoved(id, member)));
         after.byMember()
                 .forEach(
-                        (member, share) -> {
-                            if (!share.equals(former.get(member))) {
-                                records.add(new ShareChanged(id, member, share));
+                        (member, partitions) -> {
+                            if (!partitions.equals(previousTarget.get(member))) {
+                                records.add(new ShareChanged(id, member, partitions));
                             }
                         });
     }

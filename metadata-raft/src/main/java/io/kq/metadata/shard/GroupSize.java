@@ -47,14 +47,14 @@ public final class GroupSize {
 
     private GroupSize() {}
 
-    /** How much more a group takes after a change; null: there is no group. */
+    /** The change of a group's heap size. A null image means that the group does not exist. */
     @SuppressWarnings("ReferenceEquality")
     static long growth(@Nullable GroupImage before, @Nullable GroupImage after) {
         if (before != null
                 && after != null
                 && before.group() == after.group()
                 && before.topics() == after.topics()) {
-            // A commit, which must not cost a walk over all members.
+            // An offset commit, which must not cost an iteration over all members.
             return 0;
         }
         return (after == null ? 0 : of(after)) - (before == null ? 0 : of(before));

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
 /**
- * One group while the facts of a batch are applied to it: what many of them change is copied once.
- * A record of another type replaces the members; the coordinator decides whether it may write one.
- * Single thread, single use.
+ * Applies the records of one batch to one group. It is mutable, so that a consumer group's maps are
+ * copied once and not for each record. A record of another group type replaces the members; the
+ * coordinator decides whether it may write one. Single thread, single use.
  */
 final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
 
@@ -44,7 +44,7 @@ final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
     private PendingOffsets pending;
     private final long pendingBytesBefore;
 
-    /** What the offsets take more than before; negative: less. */
+    /** The change of the committed offsets' heap size, which may be negative. */
     private long addedBytes;
 
     private long changedAtMillis;
@@ -115,7 +115,7 @@ final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
 
     @Override
     public GroupTransition onOffsetsRemoved(OffsetsRemoved record) {
-        record.partitions().forEach(at -> addedBytes -= held(at));
+        record.partitions().forEach(partition -> addedBytes -= heldBytesOf(partition));
         offsets = offsets.minusAll(record.partitions());
         pending = pending.minus(record.partitions());
         return this;
@@ -175,11 +175,12 @@ final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
     }
 
     private void commit(Map<TopicIdPartition, CommittedOffset> committed) {
-        committed.forEach((at, offset) -> addedBytes += offset.heldBytes() - held(at));
+        committed.forEach(
+                (partition, offset) -> addedBytes += offset.heldBytes() - heldBytesOf(partition));
         offsets = offsets.plusAll(committed);
     }
 
-    private long held(TopicIdPartition partition) {
+    private long heldBytesOf(TopicIdPartition partition) {
         CommittedOffset known = offsets.get(partition);
         return known == null ? 0 : known.heldBytes();
     }

@@ -3,11 +3,12 @@ package io.kq.metadata.shard;
 import java.util.List;
 
 /**
- * What was decided in one turn of a coordinator: one entry of its shard's log, applied whole or not
- * at all.
+ * The records that a coordinator decided together. They form one entry of the shard's log, and are
+ * applied atomically.
  *
- * @param decidedTerm the coordinator's term; the batch is ignored when committed in another one
- * @param batchSequence one above that of the last batch that was not ignored, or this one is
+ * @param decidedTerm the coordinator's Raft term. The batch is ignored if it commits in another
+ * @param batchSequence the batch is ignored unless this is one above the sequence of the last batch
+ *     that took effect
  */
 public record ShardBatch(
         long decidedTerm, long batchSequence, long decidedAtMillis, List<ShardRecord> records) {

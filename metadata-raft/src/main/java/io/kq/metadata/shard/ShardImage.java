@@ -19,15 +19,15 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * All groups and transactions of a coordination shard, as of one entry of its log. Immutable; what
- * it shares with the image before it is not copied.
+ * The state of a coordination shard as of one log entry: its groups, offsets and transactions.
+ * Immutable, so any thread may read it. Successive images share their unchanged parts.
  *
- * @param index of the newest entry, -1: none
- * @param term of that entry
- * @param lastBatchSequence of the newest batch that was not ignored
- * @param groups by id
- * @param offsetBytes what all that they have committed takes of each voter's memory
- * @param groupBytes what the groups and their members take besides
+ * @param index the index of the last applied entry, or -1 if there is none
+ * @param term the term of that entry
+ * @param lastBatchSequence the sequence of the last batch that was not ignored
+ * @param groups the groups by id
+ * @param offsetBytes the heap that committed and pending offsets take on each voter
+ * @param groupBytes the heap that the groups and their members take, without offsets
  */
 public record ShardImage(
         long index,
@@ -42,7 +42,7 @@ public record ShardImage(
     public static final ShardImage EMPTY =
             new ShardImage(-1, 0, 0, TreePMap.empty(), 0, 0, TransactionTable.EMPTY);
 
-    /** What {@link #records} and the rest of a snapshot say. */
+    /** Rebuilds an image from a snapshot's position and its {@link #records}. */
     public static ShardImage restored(
             long index, long term, long lastBatchSequence, Iterable<ShardRecord> records) {
         return EMPTY.with(records).at(index, term, lastBatchSequence);
@@ -52,7 +52,10 @@ public record ShardImage(
         return Optional.ofNullable(groups.get(id));
     }
 
-    /** Whether a batch meets another image than it was decided on (rule 17). */
+    /**
+     * Whether a batch is ignored because it may have been decided on other state: it commits in
+     * another term, or is not the next in sequence (rule 17).
+     */
     public boolean ignores(ShardBatch batch, long entryTerm) {
         return batch.decidedTerm() != entryTerm || batch.batchSequence() != lastBatchSequence + 1;
     }
@@ -75,7 +78,7 @@ public record ShardImage(
                 transactions);
     }
 
-    /** A group with all that is kept of it; an empty one if there is none. */
+    /** The group with this id, or an empty consumer group if there is none. */
     public GroupImage groupOrEmpty(String id) {
         return group(id).orElseGet(() -> GroupImage.empty(id));
     }
@@ -91,11 +94,11 @@ public record ShardImage(
                 .orElseGet(() -> ShareGroup.empty(id));
     }
 
-    /** The image after these facts. Total: what is said of a group that is not there makes one. */
+    /** The image after these records. A record about a missing group creates that group. */
     public ShardImage with(Iterable<ShardRecord> records) {
-        Map<String, GroupTransition> open = new LinkedHashMap<>();
+        Map<String, GroupTransition> transitions = new LinkedHashMap<>();
         PSortedMap<String, GroupImage> next = groups;
-        long nextBytes = offsetBytes;
+        long nextOffsetBytes = offsetBytes;
         long nextGroupBytes = groupBytes;
         TransactionTable nextTransactions = transactions;
         for (ShardRecord record : records) {
@@ -103,30 +106,36 @@ public record ShardImage(
             if (record instanceof TransactionRecord change) {
                 nextTransactions = nextTransactions.with(change);
             } else if (record instanceof GroupRemoved) {
-                open.remove(id);
-                GroupImage gone = next.get(id);
-                nextBytes -= gone == null ? 0 : gone.offsetBytes();
-                nextGroupBytes += GroupSize.growth(gone, null);
+                transitions.remove(id);
+                GroupImage removed = next.get(id);
+                nextOffsetBytes -= removed == null ? 0 : removed.offsetBytes();
+                nextGroupBytes += GroupSize.growth(removed, null);
                 next = next.minus(id);
             } else {
-                GroupTransition transition = open.get(id);
+                GroupTransition transition = transitions.get(id);
                 if (transition == null) {
                     GroupImage before = next.get(id);
                     transition =
                             new GroupTransition(before == null ? GroupImage.empty(id) : before);
-                    open.put(id, transition);
+                    transitions.put(id, transition);
                 }
                 var unused = record.accept(transition);
             }
         }
-        for (Map.Entry<String, GroupTransition> group : open.entrySet()) {
+        for (Map.Entry<String, GroupTransition> group : transitions.entrySet()) {
             GroupImage after = group.getValue().done();
             nextGroupBytes += GroupSize.growth(next.get(group.getKey()), after);
             next = next.plus(group.getKey(), after);
-            nextBytes += group.getValue().addedBytes();
+            nextOffsetBytes += group.getValue().addedBytes();
         }
         return new ShardImage(
-                index, term, lastBatchSequence, next, nextBytes, nextGroupBytes, nextTransactions);
+                index,
+                term,
+                lastBatchSequence,
+                next,
+                nextOffsetBytes,
+                nextGroupBytes,
+                nextTransactions);
     }
 
     /** The image after these groups are deleted. */
@@ -137,7 +146,7 @@ public record ShardImage(
                         .toList());
     }
 
-    /** Facts that make this image of an empty one: what a snapshot holds. */
+    /** The records that rebuild this image from an empty one. A snapshot stores them. */
     public List<ShardRecord> records() {
         List<ShardRecord> records = new ArrayList<>();
         groups.forEach(

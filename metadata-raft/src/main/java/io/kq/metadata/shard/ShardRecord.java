@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * One fact that a shard's log adds to its image. Each is about one group, or is a {@link
+ * One change in a coordination shard's log. Each record concerns one group, or is a {@link
  * TransactionRecord}.
  */
 public sealed interface ShardRecord
@@ -81,10 +81,11 @@ public sealed interface ShardRecord
     }
 
     /**
-     * A group is there, or its epoch is another one. All members that have nothing to release are
-     * in it, unless what follows says otherwise.
+     * A consumer group is created, or its epoch, subscribed partitions or assignment delay have
+     * changed. Members with nothing to revoke advance to the epoch, unless later records say
+     * otherwise.
      *
-     * @param atMillis when, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     record GroupChanged(
             String groupId,
@@ -103,7 +104,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A group is gone, with its offsets. */
+    /** A group is deleted, with its offsets. */
     record GroupRemoved(String groupId) implements ShardRecord {
 
         @Override
@@ -112,7 +113,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A member has come, or is another than it was. */
+    /** A consumer group member has joined or changed. */
     record MemberChanged(String groupId, GroupMember member) implements ShardRecord {
         @Override
         public int readableFrom() {
@@ -135,7 +136,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A member of a group of any type is gone. */
+    /** A member is removed from a group of any type. */
     record MemberRemoved(String groupId, String memberId) implements ShardRecord {
 
         @Override
@@ -144,7 +145,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A member should have other partitions than before. */
+    /** A consumer group member has a new target assignment. This is unrelated to share groups. */
     record ShareChanged(String groupId, String memberId, Set<TopicIdPartition> share)
             implements ShardRecord {
         public ShareChanged {
@@ -157,7 +158,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A member has no share any more: it is gone. */
+    /** The target assignment of a removed consumer group member is deleted. */
     record ShareRemoved(String groupId, String memberId) implements ShardRecord {
 
         @Override
@@ -166,7 +167,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A group has looked at its topics. */
+    /** Replaces the topics that a group remembers in order to recognize new partitions. */
     record TopicsKnown(String groupId, KnownTopics topics) implements ShardRecord {
         @Override
         public int readableFrom() {
@@ -181,7 +182,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** The group has come to other offsets. */
+    /** Offsets are committed. They supersede the pending offsets of the same partitions. */
     record OffsetsCommitted(String groupId, Map<TopicIdPartition, CommittedOffset> offsets)
             implements ShardRecord {
         public OffsetsCommitted {
@@ -194,7 +195,7 @@ public sealed interface ShardRecord
         }
     }
 
-    /** Offsets that are not kept any more. */
+    /** The committed and pending offsets of these partitions are deleted. */
     record OffsetsRemoved(String groupId, Set<TopicIdPartition> partitions) implements ShardRecord {
         public OffsetsRemoved {
             partitions = Set.copyOf(partitions);
@@ -210,7 +211,7 @@ public sealed interface ShardRecord
      * A classic group has a new status. A group of another type becomes a classic group without
      * members and keeps its offsets; {@link GroupChanged} does the reverse.
      *
-     * @param atMillis when, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     record ClassicGroupChanged(String groupId, ClassicGroup.Status status, long atMillis)
             implements ShardRecord {

@@ -36,8 +36,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * How many bytes records take in a shard's log, at most: known before they are encoded, so that no
- * entry grows beyond what the log takes.
+ * Computes upper bounds of the encoded size of records without encoding them, so that a coordinator
+ * can keep each batch below the size limit of a log entry. Pure.
  */
 public final class ShardRecordSize {
 
@@ -60,7 +60,7 @@ public final class ShardRecordSize {
 
     private ShardRecordSize() {}
 
-    /** Of all of them. */
+    /** An upper bound of the records' total size, in bytes. */
     public static long bound(Iterable<ShardRecord> records) {
         long bytes = 0;
         for (ShardRecord record : records) {
@@ -69,12 +69,15 @@ public final class ShardRecordSize {
         return bytes;
     }
 
-    /** Of one of them. */
+    /** An upper bound of the record's size, in bytes. */
     public static long bound(ShardRecord record) {
         return frame(record) + record.accept(BODY);
     }
 
-    /** Of the change that gives {@code group} its next target, whichever partitions move. */
+    /**
+     * An upper bound for the change that gives {@code group} its next target, whichever partitions
+     * move.
+     */
     public static long boundOfAssignment(ConsumerGroup group) {
         long partitions = group.partitionCounts().values().stream().mapToLong(count -> count).sum();
         long topicEntries =
@@ -84,12 +87,12 @@ public final class ShardRecordSize {
                 + 2 * (TOPIC * topicEntries + PARTITION * partitions);
     }
 
-    /** Of a record but for what it says of the group. */
+    /** An upper bound for a record's fixed fields and group id, without its body. */
     public static long frame(ShardRecord record) {
         return FRAME + text(record.groupId());
     }
 
-    /** Of one among the offsets of a record. */
+    /** An upper bound for one offset within a record. */
     public static long bound(CommittedOffset offset) {
         return TOPIC + FRAME + text(offset.metadata());
     }
@@ -166,17 +169,17 @@ public final class ShardRecordSize {
         long bytes = 8;
         for (int i = 0; i < text.length(); i++) {
             char character = text.charAt(i);
-            // Half of a pair that is one character counts two: together they take four.
-            bytes += character < 0x80 ? 1 : character < 0x800 || isHalf(character) ? 2 : 3;
+            // Each surrogate counts two bytes, because a pair takes four in UTF-8.
+            bytes += character < 0x80 ? 1 : character < 0x800 || isSurrogate(character) ? 2 : 3;
         }
         return bytes;
     }
 
-    private static boolean isHalf(char character) {
+    private static boolean isSurrogate(char character) {
         return Character.isSurrogate(character);
     }
 
-    /** What a record takes besides its frame. */
+    /** The size of a record without its frame. */
     private static final class Body
             implements ShardRecord.Visitor<Long>,
                     TransactionRecord.TransactionVisitor<Long>,

@@ -1,6 +1,7 @@
 /**
- * What a coordination shard keeps of its consumer groups and transactions: records, and the image
- * that they add up to. Enter at {@link io.kq.metadata.shard.ShardImage}.
+ * The replicated state of a coordination shard: the records of its groups, offsets and
+ * transactions, and the immutable image that results from them. The entry point is {@link
+ * io.kq.metadata.shard.ShardImage}. Rule numbers refer to docs/internals/groups.md.
  */
 @NullMarked
 package io.kq.metadata.shard;

@@ -36,7 +36,7 @@ class ShardImageTest {
     }
 
     @Test
-    void keepsWhatIsCommittedUntilItIsRemoved() {
+    void keepsCommittedOffsetsUntilTheyAreRemoved() {
         apply(new OffsetsCommitted("g", Map.of(A0, at(5), A1, at(7))));
         apply(new OffsetsCommitted("g", Map.of(A0, at(6))));
         assertThat(image.group("g").orElseThrow().offsets())
@@ -48,7 +48,7 @@ class ShardImageTest {
     }
 
     @Test
-    void countsWhatItsOffsetsTakeOfTheMemory() {
+    void tracksTheMemoryOfItsOffsets() {
         long empty = new CommittedOffset(5, 1, "", 100).heldBytes();
         apply(new OffsetsCommitted("g", Map.of(A0, new CommittedOffset(5, 1, "", 100))));
         assertThat(image.offsetBytes()).isEqualTo(empty);
@@ -69,7 +69,7 @@ class ShardImageTest {
 
     /** Rule 17. */
     @Test
-    void ignoresWhatWasDecidedInAnotherTermOrOnAnotherImage() {
+    void ignoresABatchFromAnotherTermOrOutOfSequence() {
         List<ShardRecord> records = List.of(new OffsetsCommitted("g", Map.of(A0, at(5))));
         ShardImage other = image.after(new ShardBatch(3, 1, 0, records), 7, 4);
         assertThat(other)
@@ -100,7 +100,7 @@ class ShardImageTest {
 
     /** So what is replayed is what was decided, and a snapshot is the log in short. */
     @Test
-    void factsMakeTheVeryGroupThatWasDecided() {
+    void recordsReproduceTheDecidedGroup() {
         for (long seed = 1; seed <= 50; seed++) {
             RandomSource random = RandomSource.seeded(seed);
             image = ShardImage.EMPTY;
