@@ -13,21 +13,23 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What one turn has decided so far: records on top of the committed image, and the answers that
- * wait for them. Also answers without records wait if records were decided before them, since they
- * may tell of these. Loop thread only.
+ * The batch that the controller is building: the records decided so far, and the responses to send
+ * once they are applied. Used only on the controller's event loop.
+ *
+ * <p>A response without records of its own, such as an error, waits as well, because it may depend
+ * on uncommitted records of an earlier operation in the batch.
  */
 final class Batch {
 
-    /** Operations are added up to here: half of what the log takes as one entry. */
+    /** The size limit when operations share a batch: half of the largest Raft entry. */
     static final int BYTES_MAX = 1 << 20;
 
-    /** One operation alone may need more: nearly all of that. */
+    /** The size limit for the first operation with records: nearly the largest Raft entry. */
     static final int BYTES_ALONE_MAX = 15 << 17;
 
     private MetadataImage scratch;
     private final List<MetadataRecord> records = new ArrayList<>();
-    private final List<Runnable> answers = new ArrayList<>();
+    private final List<Runnable> responses = new ArrayList<>();
     private final List<PendingOperation<?>> waiting = new ArrayList<>();
     private final List<UUID> answeredRequests = new ArrayList<>();
     private int bytes;
@@ -36,7 +38,7 @@ final class Batch {
         this.scratch = committed;
     }
 
-    /** The committed image with all that was decided so far. */
+    /** The committed image with this batch's records applied. */
     MetadataImage scratch() {
         return scratch;
     }
@@ -45,7 +47,7 @@ final class Batch {
         return records;
     }
 
-    /** Operations whose outcome is this batch's. */
+    /** The operations to fail if the outcome of this batch is unknown. */
     List<PendingOperation<?>> waiting() {
         return waiting;
     }
@@ -55,11 +57,14 @@ final class Batch {
     }
 
     boolean hasRoomFor(Decision<?> decision) {
-        int more = RecordSize.boundBytes(decision.records());
-        return bytes + more <= (records.isEmpty() ? BYTES_ALONE_MAX : BYTES_MAX);
+        int addedBytes = RecordSize.boundBytes(decision.records());
+        return bytes + addedBytes <= (records.isEmpty() ? BYTES_ALONE_MAX : BYTES_MAX);
     }
 
-    /** Adds what an operation was decided to be; it is answered by {@link #answerAll}. */
+    /**
+     * Adds a decision's records, and its response unless it continues in the next batch. The
+     * records are applied strictly, so a faulty decision fails here and never reaches the log.
+     */
     void add(PendingOperation.Decided<?> decided) {
         Decision<?> decision = decided.decision();
         if (!decision.records().isEmpty()) {
@@ -75,18 +80,18 @@ final class Batch {
         }
         if (decision.finished()) {
             waiting.add(decided.operation());
-            answers.add(decided::answer);
+            responses.add(decided::answer);
         }
     }
 
-    /** Adds a refusal, which may rest on what was decided before it. */
-    void add(PendingOperation<?> operation, RejectedException refusal) {
+    /** Adds an error response. */
+    void add(PendingOperation<?> operation, RejectedException error) {
         waiting.add(operation);
-        answers.add(() -> operation.refuse(refusal));
+        responses.add(() -> operation.refuse(error));
     }
 
-    /** The records are applied, or there are none. */
+    /** Sends the responses. Call it once the records are applied, or if there are none. */
     void answerAll() {
-        answers.forEach(Runnable::run);
+        responses.forEach(Runnable::run);
     }
 }

@@ -1,13 +1,16 @@
 package io.kq.metadata.controller;
 
-/** What the active controller knows of one incarnation of a broker. Loop thread only. */
+/**
+ * The active controller's session with one incarnation of a broker. It is soft state, used only on
+ * the controller's event loop.
+ */
 final class BrokerSession {
 
     private final int brokerId;
     private final long brokerEpoch;
 
     /**
-     * What the broker must have applied before it is unfenced: the image when the session began.
+     * The metadata index when the session began. The broker stays fenced until it has applied it.
      */
     private final long requiredIndex;
 
@@ -18,8 +21,8 @@ final class BrokerSession {
 
     private boolean wantsShutdown;
 
-    /** A transition is in the queue or in flight: none is made twice. */
-    private boolean transition;
+    /** Whether a fencing, unfencing or shutdown is queued or in flight. Only one runs at a time. */
+    private boolean transitionPending;
 
     BrokerSession(int brokerId, long brokerEpoch, long requiredIndex, long nowNanos) {
         this.brokerId = brokerId;
@@ -42,7 +45,10 @@ final class BrokerSession {
         restartTimeout(nowNanos);
     }
 
-    /** Unlike {@link #heard}, this does not cancel the fencing of a broker whose port refuses. */
+    /**
+     * Restarts the session timeout. Unlike {@link #heard}, this is no contact, so it does not
+     * cancel the fencing of a broker whose port refuses connections.
+     */
     void restartTimeout(long nowNanos) {
         timeoutStartNanos = nowNanos;
     }
@@ -69,19 +75,19 @@ final class BrokerSession {
     }
 
     boolean isInTransition() {
-        return transition;
+        return transitionPending;
     }
 
-    /** False: one is under way. */
+    /** Marks a state transition as pending. Returns false if one already is. */
     boolean beginTransition() {
-        if (transition) {
+        if (transitionPending) {
             return false;
         }
-        transition = true;
+        transitionPending = true;
         return true;
     }
 
     void endTransition() {
-        transition = false;
+        transitionPending = false;
     }
 }

@@ -7,60 +7,64 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sessions of brokers to the active controller (heartbeats 500 ms, session 3 s): soft state, never
- * logged; only transitions (registered, fenced, unfenced) become records. Any thread; every call
- * fails with NOT_CONTROLLER on other nodes.
+ * The calls with which brokers register and keep their sessions with the active controller. By
+ * default a broker sends a heartbeat every 500 ms, and its session expires after 3 s. Sessions are
+ * soft state: only transitions, such as registration, fencing and unfencing, become records.
+ *
+ * <p>Any thread may call these methods. The futures fail with NOT_CONTROLLER if this node is not
+ * the active controller.
  */
 public interface BrokerSessions {
 
     /**
      * Registers a broker and starts its session.
      *
-     * @return its broker epoch; fails with CLUSTER_MISMATCH, or INVALID_ARGUMENT if another live
-     *     process has this id
+     * @return the broker epoch. Fails with CLUSTER_MISMATCH if the broker belongs to another
+     *     cluster, or with INVALID_ARGUMENT if another live process has its id
      */
     CompletableFuture<Long> register(Registration registration);
 
-    /**
-     * Keeps a session alive; the answer says whether the broker is fenced and whether it may stop.
-     */
+    /** Renews a session. The response says whether the broker is fenced and whether it may stop. */
     CompletableFuture<HeartbeatAnswer> heartbeat(
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown);
 
-    /** Notes what a registered broker can hold; empty: its version reports nothing. */
+    /** Records a registered broker's capacity, which is empty if its version reports none. */
     void reportCapacity(int brokerId, Optional<BrokerCapacity> capacity);
 
-    /** The broker's stream broke: it is probed at once, and fenced if its port refuses. */
+    /**
+     * Reports that a broker's session stream broke. The controller probes the broker at once, and
+     * fences it if its port refuses connections.
+     */
     void streamBroken(int brokerId, long brokerEpoch);
 
-    /** The broker was let go and ended its stream: it is fenced at once. */
+    /**
+     * Reports that a broker closed its stream after a controlled shutdown, which fences it at once.
+     */
     void left(int brokerId, long brokerEpoch);
 
     /**
-     * What the controller answers.
+     * The response to a heartbeat.
      *
-     * @param mayShutDown the broker leads nothing that another could lead
+     * @param mayShutDown whether the controlled shutdown is complete: the broker leads no partition
+     *     that another broker could lead
      */
     record HeartbeatAnswer(long term, boolean fenced, boolean mayShutDown) {}
 
-    /**
-     * How the controller finds out whether a silent broker's process is still there. Implemented
-     * over the node port.
-     */
+    /** Checks over the node port whether a broker's process is still running. */
     interface BrokerProbe {
         /**
-         * Dials the broker's node listener once and asks who is there. Any thread; never blocks. A
-         * failed future counts as {@link Answer#SILENT}.
+         * Connects once to the broker's node listener and asks which incarnation is there. Any
+         * thread may call it, and it never blocks. A failed future counts as {@link Answer#SILENT}.
          */
         CompletableFuture<Answer> probe(BrokerImage broker);
 
-        /** What dialling showed. */
+        /** The result of a probe. */
         enum Answer {
-            /** The very incarnation that was asked for. */
+            /** The expected incarnation responded. */
             ANSWERED,
-            /** Another process: the incarnation that was asked for is gone. */
+            /** Another process responded, so the expected incarnation is gone. */
             REPLACED,
-            /** Nothing listens there: the process is gone. */
+            /** The connection was refused, so the process is gone. */
             REFUSED,
             SILENT
         }

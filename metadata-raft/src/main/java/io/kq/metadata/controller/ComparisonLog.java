@@ -11,7 +11,10 @@ import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator what comparing logs decided, and what it could not. Loop thread only. */
+/**
+ * Logs the results of log comparisons after unclean restarts: each leader elected, and a periodic
+ * warning about the partitions that stay offline. Used only on the controller's event loop.
+ */
 final class ComparisonLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ComparisonLog.class);
@@ -24,7 +27,7 @@ final class ComparisonLog {
     private boolean waiting;
     private long nextWarningNanos;
 
-    /** Returns whether any of the partitions got a leader. */
+    /** Logs the results, and returns whether any of the partitions got a leader. */
     boolean log(List<Compared> partitions, long nowNanos) {
         List<Compared> offline = new ArrayList<>();
         for (Compared partition : partitions) {
@@ -58,7 +61,10 @@ final class ComparisonLog {
                         elect.leader().log().endOffset());
     }
 
-    /** Names one partition: the others may be offline for other reasons, which pass. */
+    /**
+     * Builds the warning. It names only one partition, because the others may be offline for
+     * different, temporary reasons.
+     */
     static String warning(List<Compared> offline) {
         Compared first = offline.get(0);
         return String.format(

@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Policies of the controller. The first three are cluster settings: they must be the same on every
- * voter.
+ * The controller's settings. The first three must be the same on every voter.
  *
- * @param topicDefaults {@code num.partitions} and {@code default.replication.factor}
- * @param coordinationShardCount fixed at the cluster's birth
- * @param brokerSession a broker that is not heard for so long is fenced
- * @param preferredLeaderPause how long a preferred leader must have been able to lead before it is
- *     given its leadership back
- * @param idleNoOp without anything to write a record of no effect is written after so long
- * @param commitStall a controller whose batch is not committed for so long answers no heartbeats
- *     and takes no operations: it may have been replaced
- * @param requestTtl repetitions of a request are recognised for at least so long
- * @param requestCountMax and for at most as many requests
- * @param assumedCapacity of a broker that has not reported its own
+ * @param topicDefaults the defaults for new topics, such as {@code num.partitions} and {@code
+ *     default.replication.factor}
+ * @param coordinationShardCount the number of coordination shards, fixed at cluster bootstrap
+ * @param brokerSession the session timeout, after which a silent broker is fenced
+ * @param preferredLeaderPause how long a preferred leader must be eligible before it is elected
+ *     again
+ * @param idleNoOp how long the controller may be idle before it writes a no-op record
+ * @param commitStall how long a batch may stay uncommitted before the controller rejects heartbeats
+ *     and operations, because it may have been replaced
+ * @param requestTtl how long a response is kept, so that a retry of its request is recognized
+ * @param requestCountMax the limit on kept responses, beyond which the oldest expire early
+ * @param assumedCapacity the capacity of a broker that has not reported its own
  * @param uncleanElectionDefault {@code unclean.leader.election.enable} where neither a topic nor
  *     the cluster sets it
  * @param automaticBalancing whether a cluster that this controller bootstraps balances itself
- * @param firstUsers their credentials by name; created if the cluster has never had a user
+ * @param firstUsers the credentials, by user name, to create if the cluster has never had a user
  */
 public record ControllerConfig(
         TopicDefaults topicDefaults,
@@ -64,7 +64,7 @@ public record ControllerConfig(
                     true,
                     Map.of());
 
-    /** The same with other defaults for new topics. */
+    /** Returns a copy with these defaults for new topics. */
     public ControllerConfig withTopicDefaults(TopicDefaults defaults) {
         return new ControllerConfig(
                 defaults,
@@ -82,8 +82,8 @@ public record ControllerConfig(
     }
 
     /**
-     * The same for a quorum with this election timeout. A longer one announces pauses, which must
-     * not count as a stalled commit.
+     * Returns a copy for a quorum with this election timeout. A long timeout means that pauses are
+     * expected, so {@code commitStall} grows with it.
      */
     public ControllerConfig withElectionTimeout(Duration timeout) {
         Duration scaled = timeout.multipliedBy(ELECTION_TIMEOUTS_PER_STALL);
@@ -102,7 +102,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with another number of coordination shards. */
+    /** Returns a copy with this number of coordination shards. */
     public ControllerConfig withCoordinationShards(int count) {
         return new ControllerConfig(
                 topicDefaults,
@@ -119,7 +119,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with another capacity for brokers that have not reported theirs. */
+    /** Returns a copy with this capacity for brokers that have not reported theirs. */
     public ControllerConfig withAssumedCapacity(BrokerCapacity capacity) {
         return new ControllerConfig(
                 topicDefaults,
@@ -136,7 +136,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with another session. */
+    /** Returns a copy with this broker session timeout. */
     public ControllerConfig withBrokerSession(Duration session) {
         return new ControllerConfig(
                 topicDefaults,
@@ -153,7 +153,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with another default for {@code unclean.leader.election.enable}. */
+    /** Returns a copy with this default for {@code unclean.leader.election.enable}. */
     public ControllerConfig withUncleanElectionDefault(boolean enabled) {
         return new ControllerConfig(
                 topicDefaults,
@@ -170,7 +170,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with another choice for a new cluster's balancer. */
+    /** Returns a copy that turns automatic balancing on or off for a new cluster. */
     public ControllerConfig withAutomaticBalancing(boolean enabled) {
         return new ControllerConfig(
                 topicDefaults,
@@ -187,7 +187,7 @@ public record ControllerConfig(
                 firstUsers);
     }
 
-    /** The same with other first users. */
+    /** Returns a copy with these first users. */
     public ControllerConfig withFirstUsers(Map<String, List<ScramCredential>> users) {
         return new ControllerConfig(
                 topicDefaults,

@@ -32,10 +32,13 @@ final class ControllerIsolation {
     private boolean resigned;
     private long resignedNanos;
 
-    /** From the certainty that nobody can call the controller until somebody does. */
+    /** True from when it is certain that no node can call the controller until one does. */
     private boolean isolated;
 
-    /** All sessions expire during an isolation, and their nodes reconnect one by one. */
+    /**
+     * No broker is fenced for silence before this time. All sessions expire during an isolation,
+     * and their nodes reconnect one by one.
+     */
     private long graceEndNanos;
 
     /** What to do about a session that has expired. */
@@ -81,12 +84,15 @@ final class ControllerIsolation {
         return peers.stream().filter(responding::contains).collect(Collectors.toSet());
     }
 
-    /** Whether no peer has called lately. That ends within a bounded time. */
+    /** Whether no peer has called recently. It stays true only for a limited time. */
     boolean isInDoubt(List<Integer> peers, long nowNanos) {
         return isUncalled(peers, Reachability.DOUBT_SESSIONS, nowNanos);
     }
 
-    /** Whether it has a reason to resign. An election backoff or a failed transfer delays that. */
+    /**
+     * Whether the controller has a reason to resign. An election backoff or a failed leadership
+     * transfer delays the resignation.
+     */
     boolean mayResignSoon(List<Integer> peers, long nowNanos) {
         return !responding(peers).isEmpty()
                 && isUncalled(peers, Reachability.DEFERRAL_SESSIONS_MAX, nowNanos);
@@ -105,6 +111,8 @@ final class ControllerIsolation {
     }
 
     /**
+     * Decides what to do about an expired session.
+     *
      * @param mayResign whether the peers are voters, and the quorum is not slow
      */
     Response onExpiry(List<Integer> peers, boolean mayResign, long nowNanos) {

@@ -28,18 +28,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The controller of one voter: idle until its node leads the quorum, then a {@link
- * ControllerTenure}. Its methods are called by any thread and only hand over to the loop; futures
- * are completed on the loop, so what takes long must be handed on.
+ * The metadata controller of one voter, the counterpart of Kafka's {@code QuorumController}. It is
+ * a standby until its node leads the metadata quorum. It then becomes the active controller, which
+ * decides metadata operations, tracks broker sessions and elects partition leaders. A standby
+ * rejects requests with NOT_CONTROLLER.
+ *
+ * <p>The controller is single-threaded. Any thread may call the public methods, which hand their
+ * work to one event loop. An operation succeeds only after its records are committed and applied.
+ * Futures complete on the event loop, so a callback must move slow work to another thread.
+ *
+ * <p>Each time the controller becomes active it starts from the committed image, with a new {@link
+ * ControllerTenure} for the operation queue. It discards the queue and the sessions when it loses
+ * the leadership, or when the outcome of a batch is unknown.
  */
 public final class ControllerLoop implements BrokerSessions, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
 
-    private static final Duration TICK = Duration.ofMillis(100);
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
-    /** After a lost outcome, how soon to look whether this node leads all the same. */
-    private static final Duration RECHECK = Duration.ofMillis(500);
+    /** How long after an unknown batch outcome to check whether this node still leads. */
+    private static final Duration LEADERSHIP_RECHECK_DELAY = Duration.ofMillis(500);
 
     private static final int PARTITIONS_PER_BATCH_MAX = 8_000;
 
@@ -52,18 +61,21 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     private final OperationHandlers handlers;
     private final DiskReports disks;
 
-    /** Outlives a tenure: the last report of a broker beats none. Loop thread only. */
+    /** Kept across terms, because an old capacity report is better than none. Event loop only. */
     private final PartitionLimits limits;
 
-    /** The present tenure and its sessions. Loop thread only. */
-    private @Nullable Reign reign;
+    /** The state of the current term, or null on a standby. Event loop only. */
+    private @Nullable ActiveController activeController;
 
-    /** Whether {@link #reign} is there and the cluster exists. Written on the loop. */
+    /**
+     * Whether {@link #activeController} is set and its startup operations have completed, so that
+     * the cluster exists. Written only on the event loop.
+     */
     private volatile boolean active;
 
     private volatile Consumer<MetadataRecord> comparisonObserver = election -> {};
 
-    private record Reign(
+    private record ActiveController(
             ControllerTenure tenure,
             SessionKeeper sessions,
             LeaderKeeper leaders,
@@ -71,9 +83,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             StaticMinIsr minIsr) {}
 
     /**
-     * A voter's controller.
+     * Creates a standby controller.
      *
-     * @param reachability empty: every node that sends heartbeats counts as reachable
+     * @param reachability if empty, every node that sends heartbeats counts as reachable
      */
     public ControllerLoop(
             String clusterId,
@@ -84,10 +96,10 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     }
 
     /**
-     * A controller for simulations.
+     * Creates a controller for simulations.
      *
-     * @param partitionsPerBatchMax how many partitions one batch changes at most
-     * @param rules {@link ReplicaRules#STRICT} but in tests of the tests
+     * @param partitionsPerBatchMax the most partitions that one batch may change
+     * @param rules {@link ReplicaRules#STRICT}, except in tests that plant a bug
      */
     public ControllerLoop(
             String clusterId,
@@ -122,93 +134,108 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                         config.topicDefaults(), limits, brokerDecisions, rules, ports.storeHeap());
     }
 
-    /** This node leads the quorum and has applied the first entry of {@code term}. Any thread. */
+    /**
+     * Activates the controller. Call it when this node leads the quorum and has applied the first
+     * entry of {@code term}.
+     */
     public void onLeaderReady(long term, FormerLeader former) {
-        ports.loop().submit(() -> begin(term, former));
+        ports.loop().submit(() -> activate(term, former));
     }
 
-    /** This node does not lead, or not any more. Any thread. */
+    /** Makes the controller a standby. Call it when this node does not lead the quorum. */
     public void onNotLeader() {
-        ports.loop().submit(this::endReign);
+        ports.loop().submit(this::resign);
     }
 
     /**
-     * Shows a simulation each record that a comparison of logs decides, before it is committed. The
-     * record alone can equal that of an unclean election, which may lose more.
+     * Lets a simulation observe each record that a log comparison produces, before it is committed.
+     * The record alone can be identical to that of an unclean election, which may lose more data.
      */
     public void observeComparisons(Consumer<MetadataRecord> observer) {
         comparisonObserver = observer;
     }
 
-    /** Also kept while this node is not the active controller. */
+    /** The nodes' disk reports, which a standby keeps as well. */
     public DiskReports disks() {
         return disks;
     }
 
-    /** Whether this node is the active controller. Any thread. */
+    /** Whether this node is the active controller. */
     public boolean isActive() {
         return active;
     }
 
     /**
-     * Decides an operation; see {@link io.kq.metadata.decision.MetadataOperation} for what it may
-     * be refused with. Any thread.
+     * Submits an operation. {@link io.kq.metadata.decision.MetadataOperation} lists the errors that
+     * it can fail with.
      */
     public <R> CompletableFuture<R> submit(
             Optional<UUID> requestId, MetadataOperation<R> operation) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         ports.loop()
-                .submit(() -> take(requestId, operation, new ValidatedTopics(), Outcome.to(reply)));
+                .submit(
+                        () ->
+                                dispatch(
+                                        requestId,
+                                        operation,
+                                        new ValidatedTopics(),
+                                        Outcome.to(reply)));
         return reply;
     }
 
-    /** The same for many, so that one turn finds them all. Any thread. */
+    /** Submits several operations in one event loop task, so that they can share a batch. */
     public <R> List<CompletableFuture<R>> submitAll(
             Map<UUID, ? extends MetadataOperation<R>> byRequestId) {
         List<CompletableFuture<R>> replies = new ArrayList<>();
-        List<Runnable> takes = new ArrayList<>();
+        List<Runnable> dispatches = new ArrayList<>();
         ValidatedTopics validated = new ValidatedTopics();
         byRequestId.forEach(
                 (id, operation) -> {
                     CompletableFuture<R> reply = new CompletableFuture<>();
                     replies.add(reply);
-                    takes.add(() -> take(Optional.of(id), operation, validated, Outcome.to(reply)));
+                    dispatches.add(
+                            () ->
+                                    dispatch(
+                                            Optional.of(id),
+                                            operation,
+                                            validated,
+                                            Outcome.to(reply)));
                 });
-        ports.loop().submit(() -> takes.forEach(Runnable::run));
+        ports.loop().submit(() -> dispatches.forEach(Runnable::run));
         return replies;
     }
 
-    private <R> void take(
+    private <R> void dispatch(
             Optional<UUID> requestId,
             MetadataOperation<R> operation,
             ValidatedTopics validated,
             Outcome<R> outcome) {
-        Reign present = reign;
-        if (present == null) {
+        ActiveController current = activeController;
+        if (current == null) {
             outcome.onRefusal().accept(Refusals.notController());
         } else if (operation instanceof AlterIsr proposal
-                && present.sessions().defersIsrProposalsOf(proposal.brokerId())) {
+                && current.sessions().defersIsrProposalsOf(proposal.brokerId())) {
             outcome.onRefusal().accept(Refusals.reachabilityUnknown(proposal.brokerId()));
         } else if (operation instanceof ElectLeaders election && election.unclean()) {
-            present.leaders()
+            current.leaders()
                     .survey(
                             election,
                             surveyed ->
-                                    present.tenure()
+                                    current.tenure()
                                             .enqueue(
                                                     handlers.pending(
                                                             requestId,
-                                                            same(surveyed),
+                                                            withResponseType(surveyed),
                                                             validated,
                                                             outcome)));
         } else {
-            present.tenure().enqueue(handlers.pending(requestId, operation, validated, outcome));
+            current.tenure().enqueue(handlers.pending(requestId, operation, validated, outcome));
         }
     }
 
-    /** An operation with what the controller found out for it has the same reply. */
+    /** Restores the response type, which adding the log surveys to an election does not change. */
     @SuppressWarnings("unchecked")
-    private static <R> MetadataOperation<R> same(ElectLeaders election) {
+    private static <R> MetadataOperation<R> withResponseType(ElectLeaders election) {
         return (MetadataOperation<R>) election;
     }
 
@@ -218,11 +245,11 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ports.loop()
                 .submit(
                         () -> {
-                            Reign present = reign;
-                            if (present == null) {
+                            ActiveController current = activeController;
+                            if (current == null) {
                                 reply.completeExceptionally(Refusals.notController());
                             } else {
-                                present.sessions().register(registration, reply);
+                                current.sessions().register(registration, reply);
                             }
                         });
         return reply;
@@ -235,21 +262,21 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ports.loop()
                 .submit(
                         () -> {
-                            Reign present = reign;
-                            if (present == null) {
+                            ActiveController current = activeController;
+                            if (current == null) {
                                 reply.completeExceptionally(Refusals.notController());
                                 return;
                             }
                             try {
                                 reply.complete(
-                                        present.sessions()
+                                        current.sessions()
                                                 .heartbeat(
                                                         brokerId,
                                                         brokerEpoch,
                                                         appliedIndex,
                                                         wantsShutdown));
-                            } catch (RejectedException refusal) {
-                                reply.completeExceptionally(refusal);
+                            } catch (RejectedException error) {
+                                reply.completeExceptionally(error);
                             }
                         });
         return reply;
@@ -265,9 +292,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ports.loop()
                 .submit(
                         () -> {
-                            Reign present = reign;
-                            if (present != null) {
-                                present.sessions().streamBroken(brokerId, brokerEpoch);
+                            ActiveController current = activeController;
+                            if (current != null) {
+                                current.sessions().streamBroken(brokerId, brokerEpoch);
                             }
                         });
     }
@@ -277,31 +304,31 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ports.loop()
                 .submit(
                         () -> {
-                            Reign present = reign;
-                            if (present != null) {
-                                present.sessions().left(brokerId, brokerEpoch);
+                            ActiveController current = activeController;
+                            if (current != null) {
+                                current.sessions().left(brokerId, brokerEpoch);
                             }
                         });
     }
 
-    /** Ends the tenure, if there is one. The loop itself belongs to whoever made it. */
+    /** Resigns if this controller is active. The event loop is left for its owner to close. */
     @Override
     public void close() {
         onNotLeader();
     }
 
-    private void begin(long term, FormerLeader former) {
-        if (reign != null && reign.tenure().term() >= term) {
+    private void activate(long term, FormerLeader former) {
+        if (activeController != null && activeController.tenure().term() >= term) {
             return;
         }
-        endReign();
+        resign();
         MetadataImage image = ports.committedImage().get();
         Invariant.check(
                 image.cluster().id().isEmpty() || image.cluster().id().equals(clusterId),
                 "the log is of cluster %s, not %s",
                 image.cluster().id(),
                 clusterId);
-        ControllerTenure tenure = new ControllerTenure(term, ports, config, this::onLost);
+        ControllerTenure tenure = new ControllerTenure(term, ports, config, this::onOutcomeUnknown);
         LeaderKeeper leaders = new LeaderKeeper(tenure, ports, config, rules, comparisonObserver);
         SessionKeeper sessions =
                 new SessionKeeper(
@@ -311,25 +338,30 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                         config.brokerSession(),
                         brokerDecisions,
                         reachability.map(
-                                own ->
+                                reachabilityPorts ->
                                         new ReachabilityKeeper(
-                                                tenure, ports, own, disks, config.brokerSession())),
+                                                tenure,
+                                                ports,
+                                                reachabilityPorts,
+                                                disks,
+                                                config.brokerSession())),
                         leaders::lookSoon);
         StaticMinIsr minIsr = new StaticMinIsr(tenure, config.topicDefaults().minIsr());
         DemotionKeeper demotions =
                 new DemotionKeeper(tenure, brokerDecisions, disks, ports.clock().nanoTime());
-        reign = new Reign(tenure, sessions, leaders, demotions, minIsr);
+        activeController = new ActiveController(tenure, sessions, leaders, demotions, minIsr);
         LOG.info("Became active controller term={} index={}", term, image.index());
         sessions.begin(former, ports.clock().nanoTime());
-        prepare(tenure);
+        enqueueStartupOperations(tenure);
         minIsr.check();
         scheduleTick(tenure);
     }
 
     /**
-     * First of all the cluster is born, and what a former controller left half done is finished.
+     * Queues the first operations of a term: bootstrap the cluster if it is new, and finish the
+     * leader elections that the previous controller left incomplete.
      */
-    private void prepare(ControllerTenure tenure) {
+    private void enqueueStartupOperations(ControllerTenure tenure) {
         tenure.enqueue(
                 PendingOperation.internal(
                         (image, turn) ->
@@ -340,60 +372,61 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                         image,
                                         turn),
                         Outcome.ignored()));
-        // Before any broker registers, so that a node that is ready can check their logins.
+        // Before any broker registers, so that a node that is ready can authenticate these users.
         tenure.createFirstUsers();
         tenure.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> brokerDecisions.electMissingLeaders(image),
-                        new Outcome<>(done -> active = !tenure.isOver(), refusal -> {})));
+                        new Outcome<>(done -> active = !tenure.isOver(), error -> {})));
     }
 
-    private void onLost() {
-        endReign();
+    private void onOutcomeUnknown() {
+        resign();
         scheduleRecheck();
     }
 
     /**
-     * A batch can be lost without the leadership: nobody would say "leader ready" again for this
-     * term. What was lost may still be committed; a batch decided before that meets another batch
-     * sequence and is ignored.
+     * Reactivates the controller if this node still leads. A batch can be lost without a change of
+     * leader, and {@link #onLeaderReady} is not called twice for one term. The lost batch may still
+     * commit. A batch that was decided without it then has the wrong sequence number and is
+     * ignored.
      */
     private void scheduleRecheck() {
         ports.loop()
                 .schedule(
-                        RECHECK,
+                        LEADERSHIP_RECHECK_DELAY,
                         () -> {
                             OptionalLong term = ports.readyTerm().get();
-                            if (reign == null && term.isPresent()) {
-                                begin(term.getAsLong(), FormerLeader.NONE);
+                            if (activeController == null && term.isPresent()) {
+                                activate(term.getAsLong(), FormerLeader.NONE);
                             }
                         });
     }
 
-    private void endReign() {
+    private void resign() {
         active = false;
-        Reign ended = reign;
-        reign = null;
-        if (ended != null) {
-            LOG.info("Resigned as active controller term={}", ended.tenure().term());
-            ended.tenure().end();
+        ActiveController previous = activeController;
+        activeController = null;
+        if (previous != null) {
+            LOG.info("Resigned as active controller term={}", previous.tenure().term());
+            previous.tenure().end();
         }
     }
 
     private void scheduleTick(ControllerTenure tenure) {
         ports.loop()
                 .schedule(
-                        TICK,
+                        TICK_INTERVAL,
                         () -> {
-                            Reign present = reign;
-                            if (present == null || present.tenure() != tenure) {
+                            ActiveController current = activeController;
+                            if (current == null || current.tenure() != tenure) {
                                 return;
                             }
                             long nowNanos = ports.clock().nanoTime();
-                            present.sessions().tick(nowNanos);
-                            present.leaders().tick(nowNanos);
-                            present.demotions().tick(nowNanos);
-                            present.minIsr().check();
+                            current.sessions().tick(nowNanos);
+                            current.leaders().tick(nowNanos);
+                            current.demotions().tick(nowNanos);
+                            current.minIsr().check();
                             tenure.tick(nowNanos);
                             scheduleTick(tenure);
                         });

@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * What the controller is given.
+ * The controller's dependencies, which simulations replace.
  *
- * @param committedImage with all entries that are applied on this node
- * @param readyTerm the term in which this node leads and has applied its first entry, empty: it
- *     does not lead. Any thread.
+ * @param committedImage supplies the image with every entry that this node has applied
+ * @param readyTerm supplies the term in which this node leads and has applied its first entry, or
+ *     empty if it does not lead. Any thread may call it.
  */
 public record ControllerPorts(
         EventLoop loop,

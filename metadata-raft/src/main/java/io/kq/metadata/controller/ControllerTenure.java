@@ -18,49 +18,55 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active controller from when it was ready to when it lost its leadership: the queue, the one
- * batch in flight, and all soft state. A new one begins from the committed image alone. Loop thread
- * only.
+ * The active controller's write path for one term: the operation queue, the single batch in flight,
+ * and the expiry of stored responses. It starts from the committed image alone, and ends when the
+ * leadership is lost or the outcome of a batch is unknown. Used only on the controller's event
+ * loop.
  *
- * <p>Each operation from the {@link BatchQueue} is decided on the committed image together with
- * what its batch has decided before it.
+ * <p>Each operation from the {@link BatchQueue} is decided against the committed image plus the
+ * earlier records of its batch. The next batch starts only after this one is applied, so nothing is
+ * ever rolled back.
  */
 final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ControllerTenure.class);
 
     /**
-     * Long enough for a thousand new topics in one entry, also by code that is not compiled yet.
+     * The time limit for deciding one batch. It allows a thousand new topics, even before the JIT
+     * compiler has run.
      */
-    private static final Duration TURN_MAX = Duration.ofMillis(50);
+    private static final Duration DECIDE_TIME_MAX = Duration.ofMillis(50);
 
-    private static final int OPERATIONS_PER_TURN_MAX = 1_000;
+    private static final int OPERATIONS_PER_BATCH_MAX = 1_000;
     private static final int QUEUE_MAX = 10_000;
     private static final int EXPIRED_PER_BATCH_MAX = 1_000;
 
     private final long term;
     private final ControllerPorts ports;
     private final ControllerConfig config;
-    private final Runnable onLost;
+    private final Runnable onUnknownOutcome;
     private final RequestMemory requests;
     private final BatchQueue<PendingOperation<?>> queue;
 
     /** When the last batch was applied. */
     private long lastCommitNanos;
 
-    /** Never goes back within a tenure. */
+    /** The timestamp of the latest batch. It never decreases, even if the wall clock does. */
     private long nowMillis;
 
     private boolean expiring;
 
     /**
-     * @param onLost run at most once, when a batch's outcome is unknown
+     * Starts a term.
+     *
+     * @param onUnknownOutcome runs at most once, when the outcome of a batch is unknown
      */
-    ControllerTenure(long term, ControllerPorts ports, ControllerConfig config, Runnable onLost) {
+    ControllerTenure(
+            long term, ControllerPorts ports, ControllerConfig config, Runnable onUnknownOutcome) {
         this.term = term;
         this.ports = ports;
         this.config = config;
-        this.onLost = onLost;
+        this.onUnknownOutcome = onUnknownOutcome;
         this.queue =
                 new BatchQueue<>(
                         ports.loop(),
@@ -80,7 +86,7 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
         return term;
     }
 
-    /** The committed image. */
+    /** Returns the committed image. */
     MetadataImage image() {
         return ports.committedImage().get();
     }
@@ -90,8 +96,8 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
     }
 
     /**
-     * Queues an operation; its outcome is reported in any case. Those of the controller and of
-     * brokers overtake those of clients, which must not delay a failover.
+     * Queues an operation, whose outcome is always reported. Operations of the controller and of
+     * brokers go ahead of those of clients, which must not delay a failover.
      */
     void enqueue(PendingOperation<?> operation) {
         if (operation.isFromClient()) {
@@ -102,14 +108,17 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
     }
 
     /**
-     * Whether a batch waits for its commit for so long that another controller may be at work. Then
-     * nobody is told that this one still is.
+     * Whether a batch has been uncommitted for so long that another controller may be active. This
+     * controller must not answer heartbeats meanwhile.
      */
     boolean isStalled() {
         return queue.isStalled();
     }
 
-    /** Housekeeping; called a few times a second. */
+    /**
+     * Queues periodic work: expiring stored responses and, when idle, creating the first users or
+     * the decoy secret, or writing a no-op. Called several times a second.
+     */
     void tick(long nowNanos) {
         if (queue.isClosed()) {
             return;
@@ -126,7 +135,7 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
                                         expiring = false;
                                         requests.forgotten(due.size());
                                     },
-                                    refusal -> expiring = false)));
+                                    error -> expiring = false)));
         } else if (idle
                 && !config.firstUsers().isEmpty()
                 && UserDecisions.acceptsFirstUsers(image())) {
@@ -152,7 +161,9 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
         }
     }
 
-    /** Ends the tenure: what was submitted may yet be committed, what waits will not be. */
+    /**
+     * Ends the term. The batch in flight may still commit, but the queued operations never will.
+     */
     void end() {
         queue.close();
     }
@@ -165,8 +176,8 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
                 new Turn(nowMillis, committed.cluster().lastBatchSequence() + 1, ports.random());
         Batch batch = new Batch(committed);
         queue.drain(
-                OPERATIONS_PER_TURN_MAX,
-                TURN_MAX.toNanos(),
+                OPERATIONS_PER_BATCH_MAX,
+                DECIDE_TIME_MAX.toNanos(),
                 operation -> decideOne(operation, batch, turn));
         if (batch.records().isEmpty()) {
             batch.answerAll();
@@ -175,28 +186,28 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
         }
     }
 
-    /** Returns false if the batch ends here. */
+    /** Decides one operation into the batch. Returns false if the batch must end here. */
     private boolean decideOne(PendingOperation<?> operation, Batch batch, Turn turn) {
         PendingOperation.Decided<?> decided;
         try {
             decided = operation.decide(batch.scratch(), turn);
             ClusterDecisions.requireReadable(decided.decision().records(), batch.scratch());
-        } catch (RejectedException refusal) {
-            batch.add(operation, turn.withSuggestion(refusal, batch.scratch()));
+        } catch (RejectedException error) {
+            batch.add(operation, turn.withSuggestion(error, batch.scratch()));
             return true;
         }
         if (!batch.hasRoomFor(decided.decision())) {
             if (batch.records().isEmpty()) {
                 batch.add(operation, Refusals.tooLarge());
             } else {
-                // Decided again on the next image.
+                // The batch is full. Decide the operation again for the next one.
                 queue.putBack(List.of(operation));
             }
             return false;
         }
         batch.add(decided);
         if (!decided.decision().finished()) {
-            // Stays at the head: nothing is decided between its parts.
+            // It returns to the head of the queue, so nothing is decided between its parts.
             queue.putBack(List.of(operation));
         }
         return decided.decision().finished();
@@ -235,7 +246,7 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
                 term,
                 ignored,
                 String.valueOf(cause));
-        onLost.run();
+        onUnknownOutcome.run();
     }
 
     @Override

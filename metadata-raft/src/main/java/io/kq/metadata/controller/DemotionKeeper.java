@@ -8,9 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Demotes the nodes that report a slow disk, and reinstates them, during one controller term. The
- * demotion is applied again each second: the node may have got new partitions, or have stood in for
- * a replica that is back. Loop thread only.
+ * Demotes the nodes that report a slow disk and reinstates those that recover, during one
+ * controller term. The demotion is applied again each second, because the node may have received
+ * new partitions, or have substituted for a replica that is now back. Used only on the controller's
+ * event loop.
  */
 final class DemotionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DemotionKeeper.class);

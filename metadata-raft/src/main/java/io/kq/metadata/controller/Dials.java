@@ -7,27 +7,30 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Waits a short time for a dial of a broker's node port. Loop thread only. */
+/**
+ * Puts a short timeout on a probe of a broker's node port. Used only on the controller's event
+ * loop.
+ */
 final class Dials {
 
-    private static final Duration WAIT_MAX = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     private Dials() {}
 
     /**
-     * Runs {@code then} once on the loop, with SILENT if the dial fails or is slow. The dial goes
-     * on.
+     * Runs {@code callback} once on the event loop, with SILENT if the probe fails or times out. A
+     * timeout does not cancel the probe.
      */
-    static void await(CompletableFuture<Answer> dial, EventLoop loop, Consumer<Answer> then) {
+    static void await(CompletableFuture<Answer> dial, EventLoop loop, Consumer<Answer> callback) {
         CompletableFuture<Answer> answered =
                 dial.exceptionally(Bugs.orElse("Failed to dial a broker", Answer.SILENT));
         EventLoop.Cancellable timer =
-                loop.schedule(WAIT_MAX, () -> answered.complete(Answer.SILENT));
+                loop.schedule(TIMEOUT, () -> answered.complete(Answer.SILENT));
         var unused =
                 answered.thenAccept(
                         answer -> {
                             timer.cancel();
-                            loop.submit(() -> then.accept(answer));
+                            loop.submit(() -> callback.accept(answer));
                         });
     }
 }

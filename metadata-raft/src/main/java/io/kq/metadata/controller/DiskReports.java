@@ -28,7 +28,7 @@ public final class DiskReports {
         byNode.put(report.nodeId(), new Received(report, clock.nanoTime()));
     }
 
-    /** Those that have not expired, by node id. */
+    /** Returns the reports that have not expired, ordered by node id. */
     public List<DiskReport> current() {
         return byNode.keySet().stream().flatMap(id -> of(id).stream()).toList();
     }

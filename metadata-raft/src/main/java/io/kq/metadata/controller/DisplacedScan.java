@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Searches the displaced partitions in passes, a bounded step at a time. After the loss of a rack
- * or a restart of the whole cluster there can be a million, and the loop that searches them also
- * answers heartbeats. Loop thread only.
+ * Scans the displaced partitions, those that their preferred replica does not lead, in passes of
+ * several limited steps. After the loss of a rack or a restart of the whole cluster there can be a
+ * million, and the event loop that scans them also answers heartbeats. Used only on that loop.
  */
 final class DisplacedScan {
 
@@ -22,7 +22,7 @@ final class DisplacedScan {
 
     private int partition;
 
-    /** The partitions that match among the next ones, at most {@code limit}. */
+    /** Advances the scan, and returns up to {@code limit} partitions that match the filter. */
     List<PartitionRef> step(MetadataImage image, Predicate<PartitionRef> filter, int limit) {
         List<PartitionRef> found = new ArrayList<>();
         int visits = 0;

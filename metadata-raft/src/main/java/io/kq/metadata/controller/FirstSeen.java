@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Since when each key has been found by every pass of a {@link DisplacedScan}. A key that one pass
- * does not find is forgotten. Loop thread only.
+ * Tracks how long each key has been found by consecutive passes of a {@link DisplacedScan}. A key
+ * that one pass does not find is forgotten. Used only on the controller's event loop.
  */
 final class FirstSeen<K> {
 

@@ -3,14 +3,14 @@ package io.kq.metadata.controller;
 import java.time.Duration;
 
 /**
- * Who led the quorum before this node does.
+ * The previous leader of the metadata quorum, as the new leader knows it.
  *
- * @param nodeId the last one that this node knew of; -1: none
- * @param silence for how long at least it had not been heard, unless it resigned or refused
+ * @param nodeId the last leader that this node knew of, or -1 if none
+ * @param silence the minimum time for which it had been silent, unless it resigned or refused
  *     connections
  */
 public record FormerLeader(int nodeId, Duration silence) {
 
-    /** Nobody is known to have led. */
+    /** No previous leader is known. */
     public static final FormerLeader NONE = new FormerLeader(-1, Duration.ZERO);
 }

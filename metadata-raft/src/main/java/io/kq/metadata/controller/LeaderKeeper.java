@@ -20,38 +20,40 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks for partitions whose leader should be another one although no broker comes or goes: those
- * that wait for replicas which restarted uncleanly (rule 24), those that may have an unclean
- * election (rule 25), and those that are not led by their preferred leader (rule 26). Soft state of
- * one tenure. Loop thread only.
+ * Runs the periodic leader elections, those that no fencing or unfencing of a broker triggers. It
+ * holds soft state for one term, and is used only on the controller's event loop.
+ *
+ * <p>It compares logs where only uncleanly restarted replicas could lead, because any of them may
+ * have lost committed records (rule 24). It starts unclean elections where a topic allows them
+ * (rule 25), and moves leadership back to preferred leaders to restore the balance (rule 26).
  */
 final class LeaderKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderKeeper.class);
 
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** Leaderships that go home at a time, so that clients are not all told at once. */
-    private static final int RESTORED_PER_LOOK_MAX = 200;
+    /** Limits the preferred elections per check, so that not all clients are redirected at once. */
+    private static final int PREFERRED_ELECTIONS_PER_CHECK_MAX = 200;
 
-    /** Partitions that one survey asks for; the rest waits for the next. */
-    private static final int SURVEYED_MAX = 1_000;
+    /** The most partitions in one log survey. The rest wait for the next. */
+    private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
     private final ControllerTenure tenure;
     private final ReplicaRules rules;
     private final Consumer<MetadataRecord> comparisonObserver;
     private final LogSurveys surveys;
     private final UncleanElector unclean;
-    private final ComparisonLog report = new ComparisonLog();
-    private final long pauseNanos;
+    private final ComparisonLog comparisonLog = new ComparisonLog();
+    private final long preferredDelayNanos;
 
-    private final DisplacedScan decidableScan = new DisplacedScan();
-    private final DisplacedScan misledScan = new DisplacedScan();
+    private final DisplacedScan comparisonScan = new DisplacedScan();
+    private final DisplacedScan preferredScan = new DisplacedScan();
 
-    /** Since when partitions could be led by their preferred leader and are not. */
-    private final FirstSeen<TopicIdPartition> misled = new FirstSeen<>();
+    /** When each partition first became eligible for a preferred leader election. */
+    private final FirstSeen<TopicIdPartition> preferredEligibleSince = new FirstSeen<>();
 
-    private long lastLookNanos;
+    private long lastCheckNanos;
     private boolean surveying;
     private boolean restoring;
 
@@ -66,60 +68,63 @@ final class LeaderKeeper {
         this.rules = rules;
         this.surveys = new LogSurveys(ports);
         this.unclean = new UncleanElector(tenure, surveys, config);
-        this.pauseNanos = config.preferredLeaderPause().toNanos();
-        this.lastLookNanos = ports.clock().nanoTime() - LOOK_INTERVAL.toNanos();
+        this.preferredDelayNanos = config.preferredLeaderPause().toNanos();
+        this.lastCheckNanos = ports.clock().nanoTime() - CHECK_INTERVAL.toNanos();
     }
 
     void tick(long nowNanos) {
-        if (nowNanos - lastLookNanos >= LOOK_INTERVAL.toNanos()) {
-            look(nowNanos);
+        if (nowNanos - lastCheckNanos >= CHECK_INTERVAL.toNanos()) {
+            checkLeaders(nowNanos);
         }
     }
 
-    /** There may be work already: at the next tick, not in a second. */
+    /** Runs the next check at the next tick instead of after the full interval. */
     void lookSoon() {
-        lastLookNanos -= LOOK_INTERVAL.toNanos();
+        lastCheckNanos -= CHECK_INTERVAL.toNanos();
     }
 
-    private void look(long nowNanos) {
-        lastLookNanos = nowNanos;
+    private void checkLeaders(long nowNanos) {
+        lastCheckNanos = nowNanos;
         MetadataImage image = tenure.image();
-        electLargest(image);
+        startLogComparison(image);
         unclean.check(image, nowNanos);
         restorePreferred(image, nowNanos);
-        if (misledScan.isMidPass()) {
+        if (preferredScan.isMidPass()) {
             lookSoon();
         }
     }
 
-    private static boolean isDecidable(PartitionImage partition, MetadataImage image) {
+    private static boolean isReadyForComparison(PartitionImage partition, MetadataImage image) {
         return ElectionDecisions.waitsForUnclean(partition)
                 && partition.unclean().stream().allMatch(image::isUp);
     }
 
-    private static boolean isMisled(PartitionImage partition, MetadataImage image) {
+    private static boolean needsPreferredElection(PartitionImage partition, MetadataImage image) {
         return partition.hasLeader()
                 && !partition.isReassigning()
                 && ElectionDecisions.preferred(partition, image).isPresent();
     }
 
-    private void electLargest(MetadataImage image) {
+    private void startLogComparison(MetadataImage image) {
         if (surveying) {
             return;
         }
         List<PartitionRef> waiting =
-                decidableScan.step(image, ref -> isDecidable(ref.state(), image), SURVEYED_MAX);
+                comparisonScan.step(
+                        image,
+                        ref -> isReadyForComparison(ref.state(), image),
+                        PARTITIONS_PER_SURVEY_MAX);
         if (!waiting.isEmpty()) {
             surveying = true;
-            surveys.make(waiting.stream().map(PartitionRef::id).toList(), image, this::surveyed);
+            surveys.make(waiting.stream().map(PartitionRef::id).toList(), image, this::onSurveyed);
         }
     }
 
     /**
-     * Asks the brokers for what an operator's unclean election goes by: the logs of the partitions
-     * that have no leader.
+     * Prepares an operator's unclean election by asking the brokers for their logs: of the named
+     * partitions, or of all leaderless ones if it names none.
      */
-    void survey(ElectLeaders operation, Consumer<ElectLeaders> then) {
+    void survey(ElectLeaders operation, Consumer<ElectLeaders> callback) {
         MetadataImage image = tenure.image();
         List<TopicIdPartition> leaderless = new ArrayList<>();
         if (operation.partitions().isEmpty()) {
@@ -133,14 +138,14 @@ final class LeaderKeeper {
                         .ifPresent(leaderless::add);
             }
         }
-        surveys.make(leaderless, image, made -> then.accept(operation.with(made)));
+        surveys.make(leaderless, image, results -> callback.accept(operation.with(results)));
     }
 
-    private void surveyed(List<LogSurvey> found) {
+    private void onSurveyed(List<LogSurvey> found) {
         tenure.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> compare(found, image),
-                        new Outcome<>(this::compared, refusal -> surveying = false)));
+                        new Outcome<>(this::onCompared, error -> surveying = false)));
     }
 
     private Decision<List<Compared>> compare(List<LogSurvey> found, MetadataImage image) {
@@ -150,10 +155,10 @@ final class LeaderKeeper {
         return decision;
     }
 
-    private void compared(List<Compared> partitions) {
+    private void onCompared(List<Compared> partitions) {
         surveying = false;
         surveys.requestDeletions(partitions, tenure.image());
-        if (report.log(partitions, lastLookNanos)) {
+        if (comparisonLog.log(partitions, lastCheckNanos)) {
             lookSoon();
         }
     }
@@ -161,14 +166,18 @@ final class LeaderKeeper {
     private void restorePreferred(MetadataImage image, long nowNanos) {
         List<TopicIdPartition> due = new ArrayList<>();
         for (PartitionRef ref :
-                misledScan.step(image, one -> isMisled(one.state(), image), Integer.MAX_VALUE)) {
-            long since = misled.note(ref.id(), nowNanos);
-            if (nowNanos - since >= pauseNanos && due.size() < RESTORED_PER_LOOK_MAX) {
+                preferredScan.step(
+                        image,
+                        one -> needsPreferredElection(one.state(), image),
+                        Integer.MAX_VALUE)) {
+            long since = preferredEligibleSince.note(ref.id(), nowNanos);
+            if (nowNanos - since >= preferredDelayNanos
+                    && due.size() < PREFERRED_ELECTIONS_PER_CHECK_MAX) {
                 due.add(ref.id());
             }
         }
-        if (!misledScan.isMidPass()) {
-            misled.endPass();
+        if (!preferredScan.isMidPass()) {
+            preferredEligibleSince.endPass();
         }
         if (due.isEmpty() || restoring) {
             return;
@@ -177,10 +186,10 @@ final class LeaderKeeper {
         tenure.enqueue(
                 PendingOperation.internal(
                         (latest, turn) -> ElectionDecisions.restorePreferred(due, latest),
-                        new Outcome<>(this::restored, refusal -> restoring = false)));
+                        new Outcome<>(this::onPreferredElected, error -> restoring = false)));
     }
 
-    private void restored(int count) {
+    private void onPreferredElected(int count) {
         restoring = false;
         if (count > 0) {
             LOG.info("Moved leadership back to preferred leaders partitions={}", count);

@@ -24,12 +24,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Asks the brokers that are up where the logs of some partitions end. One survey asks each broker
- * once; who does not answer in time has not answered. Called on the loop, answers on the loop.
+ * Asks the running brokers for the state of their logs, as the input of an election. A survey sends
+ * one request to each broker, and leaves out a broker that fails or times out. Calls and callbacks
+ * run on the controller's event loop.
  */
 final class LogSurveys {
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
     private final ControllerPorts ports;
 
@@ -38,12 +39,13 @@ final class LogSurveys {
     }
 
     /**
-     * Makes a survey of the partitions that the image has. Later, and once, {@code then} gets it.
+     * Surveys those of the partitions that exist in the image. The callback runs exactly once, in a
+     * later task.
      */
     void make(
             List<TopicIdPartition> partitions,
             MetadataImage image,
-            Consumer<List<LogSurvey>> then) {
+            Consumer<List<LogSurvey>> callback) {
         Map<TopicIdPartition, Integer> partitionEpochs = new LinkedHashMap<>();
         Map<Integer, List<TopicIdPartition>> byBroker = new TreeMap<>();
         for (TopicIdPartition id : partitions) {
@@ -60,22 +62,33 @@ final class LogSurveys {
                                                 .add(id));
             }
         }
-        Map<TopicIdPartition, List<Answer>> ends = new LinkedHashMap<>();
-        partitionEpochs.keySet().forEach(id -> ends.put(id, new ArrayList<>()));
-        List<CompletableFuture<Void>> answers = new ArrayList<>();
+        Map<TopicIdPartition, List<Answer>> reportsByPartition = new LinkedHashMap<>();
+        partitionEpochs.keySet().forEach(id -> reportsByPartition.put(id, new ArrayList<>()));
+        List<CompletableFuture<Void>> responses = new ArrayList<>();
         EventLoop loop = ports.loop();
         byBroker.forEach(
                 (brokerId, replicas) ->
-                        answers.add(ask(image.broker(brokerId).orElseThrow(), replicas, ends)));
+                        responses.add(
+                                query(
+                                        image.broker(brokerId).orElseThrow(),
+                                        replicas,
+                                        reportsByPartition)));
         CompletableFuture<Void> unused =
-                CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                         .thenRun(
                                 () ->
                                         loop.submit(
-                                                () -> then.accept(surveys(partitionEpochs, ends))));
+                                                () ->
+                                                        callback.accept(
+                                                                surveys(
+                                                                        partitionEpochs,
+                                                                        reportsByPartition))));
     }
 
-    /** Sends the deletions that these verdicts wait for, to the incarnations that reported. */
+    /**
+     * Asks each election winner to delete the records that another replica has already deleted. A
+     * winner that has registered again since its report is skipped.
+     */
     void requestDeletions(List<Compared> partitions, MetadataImage image) {
         Map<BrokerImage, List<Deletion>> byBroker = new LinkedHashMap<>();
         for (Compared partition : partitions) {
@@ -94,57 +107,68 @@ final class LogSurveys {
         byBroker.forEach(ports.replicaProbe()::delete);
     }
 
-    /** The future completes, on the loop, when the broker has answered or had its time. */
-    private CompletableFuture<Void> ask(
+    /**
+     * Queries one broker. The future completes on the event loop, after the response or the
+     * timeout.
+     */
+    private CompletableFuture<Void> query(
             BrokerImage broker,
             List<TopicIdPartition> replicas,
-            Map<TopicIdPartition, List<Answer>> ends) {
+            Map<TopicIdPartition, List<Answer>> reportsByPartition) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        CompletableFuture<List<Optional<ReplicaReport>>> answer =
+        CompletableFuture<List<Optional<ReplicaReport>>> response =
                 ports.replicaProbe()
                         .describe(broker, replicas)
                         .exceptionally(Bugs.orElse("Failed to describe replicas", List.of()));
         EventLoop.Cancellable timer =
-                ports.loop().schedule(ANSWER_MAX, () -> answer.complete(List.of()));
+                ports.loop().schedule(RESPONSE_TIMEOUT, () -> response.complete(List.of()));
         CompletableFuture<Void> unused =
-                answer.thenAccept(
-                        said -> {
+                response.thenAccept(
+                        reports -> {
                             timer.cancel();
                             ports.loop()
                                     .submit(
                                             () -> {
-                                                note(broker, replicas, said, ends);
+                                                collectReports(
+                                                        broker,
+                                                        replicas,
+                                                        reports,
+                                                        reportsByPartition);
                                                 done.complete(null);
                                             });
                         });
         return done;
     }
 
-    private static void note(
+    private static void collectReports(
             BrokerImage broker,
             List<TopicIdPartition> replicas,
-            List<Optional<ReplicaReport>> said,
-            Map<TopicIdPartition, List<Answer>> ends) {
-        // An answer of another length is none.
-        if (said.size() != replicas.size()) {
+            List<Optional<ReplicaReport>> reports,
+            Map<TopicIdPartition, List<Answer>> reportsByPartition) {
+        // A failure or timeout gives an empty list. Ignore that, and any other wrong length.
+        if (reports.size() != replicas.size()) {
             return;
         }
         for (int i = 0; i < replicas.size(); i++) {
-            List<Answer> known = ends.getOrDefault(replicas.get(i), new ArrayList<>());
-            said.get(i)
+            List<Answer> collected =
+                    reportsByPartition.getOrDefault(replicas.get(i), new ArrayList<>());
+            reports.get(i)
                     .ifPresent(
-                            end -> known.add(new Answer(broker.id(), broker.brokerEpoch(), end)));
+                            report ->
+                                    collected.add(
+                                            new Answer(broker.id(), broker.brokerEpoch(), report)));
         }
     }
 
     private static List<LogSurvey> surveys(
             Map<TopicIdPartition, Integer> partitionEpochs,
-            Map<TopicIdPartition, List<Answer>> ends) {
+            Map<TopicIdPartition, List<Answer>> reportsByPartition) {
         List<LogSurvey> surveys = new ArrayList<>();
-        ends.forEach(
-                (id, known) ->
+        reportsByPartition.forEach(
+                (id, collected) ->
                         surveys.add(
-                                new LogSurvey(id, partitionEpochs.getOrDefault(id, -1), known)));
+                                new LogSurvey(
+                                        id, partitionEpochs.getOrDefault(id, -1), collected)));
         return surveys;
     }
 }

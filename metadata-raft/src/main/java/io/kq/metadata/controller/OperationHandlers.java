@@ -64,7 +64,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** From a caller's operation to who decides it and how its reply is kept. */
+/**
+ * Maps each {@link MetadataOperation} to the function that decides it, and to the format in which
+ * its response is stored for retries. Used only on the controller's event loop.
+ */
 final class OperationHandlers {
 
     private final TopicDecisions topics;
@@ -100,7 +103,7 @@ final class OperationHandlers {
             ValidatedTopics validated,
             Outcome<R> outcome) {
         Handler<?> untyped = operation.accept(new Handlers(validated));
-        // The visitor's method for a MetadataOperation<R> makes a Handler<R>.
+        // Safe: the visitor returns a Handler<R> for a MetadataOperation<R>.
         @SuppressWarnings("unchecked")
         Handler<R> handler = (Handler<R>) untyped;
         PendingOperation<R> pending =
@@ -111,7 +114,10 @@ final class OperationHandlers {
         return isFromNode(operation) ? pending : pending.fromClient();
     }
 
-    /** Producers and consumers wait for these, and no client can send them. */
+    /**
+     * Whether only nodes send this operation. Such operations go ahead of those of clients, because
+     * producers and consumers wait for them.
+     */
     private static boolean isFromNode(MetadataOperation<?> operation) {
         return operation instanceof AlterIsr
                 || operation instanceof CommitTiers
@@ -121,9 +127,9 @@ final class OperationHandlers {
     }
 
     /**
-     * Who decides.
+     * How to decide an operation and store its response.
      *
-     * @param kind null: a repetition is harmless, its reply is not kept
+     * @param kind the stored format, or null if the operation is idempotent and needs none
      */
     private record Handler<R>(RequestReplies.@Nullable Kind<R> kind, Decision.Decider<R> decider) {}
 
@@ -179,13 +185,13 @@ final class OperationHandlers {
                     (image, turn) -> brokers.allocateProducerIds(operation, image));
         }
 
-        /** A compare-and-set: done twice it has no second effect. */
+        /** A compare-and-set, so a retry has no second effect. */
         @Override
         public Handler<List<Optional<RejectedException>>> onAlterIsr(AlterIsr operation) {
             return new Handler<>(null, (image, turn) -> isrs.alter(operation, image));
         }
 
-        /** Done twice it has no second effect. */
+        /** Idempotent, so no response is stored. */
         @Override
         public Handler<List<Optional<RejectedException>>> onCommitTiers(CommitTiers operation) {
             return new Handler<>(
@@ -269,14 +275,14 @@ final class OperationHandlers {
                     (image, turn) -> drains.unregister(operation.brokerId(), image));
         }
 
-        /** Done twice it has no second effect. */
+        /** Idempotent, so no response is stored. */
         @Override
         public Handler<Long> onWriteVoters(WriteVoters operation) {
             return new Handler<>(
                     null, (image, turn) -> ClusterDecisions.writeVoters(operation, image));
         }
 
-        /** Done twice it has no second effect. */
+        /** Idempotent, so no response is stored. */
         @Override
         public Handler<Boolean> onWriteCoordinators(WriteCoordinators operation) {
             return new Handler<>(
@@ -297,7 +303,7 @@ final class OperationHandlers {
                     (image, turn) -> AclDecisions.delete(operation, image));
         }
 
-        /** Done twice it has no second effect. */
+        /** Idempotent, so no response is stored. */
         @Override
         public Handler<Integer> onUpgradeMetadata(UpgradeMetadata operation) {
             return new Handler<>(

@@ -10,7 +10,8 @@ public interface PeerProbe {
     CompletableFuture<Boolean> reaches(int nodeId, Duration timeout);
 
     /**
-     * Whether it responds to another node. Fails if that witness does not, or is too old, to say.
+     * Whether the node responds to a witness node. Fails if the witness does not respond, or runs a
+     * version without this call.
      */
     CompletableFuture<Boolean> reachesFrom(int witnessId, int nodeId, Duration timeout);
 }

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** An operation in the controller's queue, with whoever waits for it. Loop thread only. */
+/**
+ * An operation in the controller's queue, with the callbacks for its outcome. Used only on the
+ * controller's event loop.
+ */
 final class PendingOperation<R> {
 
     private final Decision.Decider<R> decider;
@@ -32,12 +35,15 @@ final class PendingOperation<R> {
         this.outcome = outcome;
     }
 
-    /** Of the controller itself: never repeated by anybody. */
+    /**
+     * Creates an operation whose response is not stored: one of the controller's own, or an
+     * idempotent one.
+     */
     static <R> PendingOperation<R> internal(Decision.Decider<R> decider, Outcome<R> outcome) {
         return new PendingOperation<>(decider, Optional.empty(), null, outcome, false);
     }
 
-    /** Of a caller, who may repeat it with the same id. */
+    /** Creates an operation that the caller may retry with the same request id. */
     static <R> PendingOperation<R> requested(
             Optional<UUID> requestId,
             RequestReplies.Kind<R> kind,
@@ -46,7 +52,7 @@ final class PendingOperation<R> {
         return new PendingOperation<>(decider, requestId, kind, outcome, false);
     }
 
-    /** The same operation, which waits behind those of the controller and of brokers. */
+    /** Returns a copy that is queued behind the operations of the controller and of brokers. */
     PendingOperation<R> fromClient() {
         return new PendingOperation<>(decider, requestId, replyKind, outcome, true);
     }
@@ -55,8 +61,8 @@ final class PendingOperation<R> {
         return fromClient;
     }
 
-    void refuse(RejectedException refusal) {
-        outcome.onRefusal().accept(refusal);
+    void refuse(RejectedException error) {
+        outcome.onRefusal().accept(error);
     }
 
     Optional<UUID> requestId() {
@@ -64,9 +70,11 @@ final class PendingOperation<R> {
     }
 
     /**
-     * Decides, or finds that it was done before (invariant M8).
+     * Decides the operation, or returns the stored response if the request is a retry. The response
+     * is stored in the same batch as the effect, so a request takes effect at most once, even
+     * across controllers (invariant M8).
      *
-     * @throws RejectedException refused
+     * @throws RejectedException if the operation is rejected
      */
     Decided<R> decide(MetadataImage image, Turn turn) {
         RequestReplies.Kind<R> kind = replyKind;
@@ -74,9 +82,9 @@ final class PendingOperation<R> {
             return new Decided<>(this, decider.decide(image, turn));
         }
         UUID id = requestId.get();
-        RequestResult known = image.requests().get(id);
-        if (known != null) {
-            return new Decided<>(this, Decision.nothing(kind.fromBytes(known.result(), image)));
+        RequestResult stored = image.requests().get(id);
+        if (stored != null) {
+            return new Decided<>(this, Decision.nothing(kind.fromBytes(stored.result(), image)));
         }
         Decision<R> decision = decider.decide(image, turn);
         if (decision.records().isEmpty() || !decision.finished()) {
@@ -88,7 +96,7 @@ final class PendingOperation<R> {
                         new RequestAnswered(id, kind.toBytes(decision.reply()), turn.nowMillis())));
     }
 
-    /** The operation with what it was decided to be. */
+    /** An operation and its decision. */
     record Decided<R>(PendingOperation<R> operation, Decision<R> decision) {
         void answer() {
             operation.outcome.onReply().accept(decision.reply());

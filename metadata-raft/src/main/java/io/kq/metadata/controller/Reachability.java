@@ -12,15 +12,22 @@ import java.util.Optional;
 final class Reachability {
 
     /**
-     * In sessions: how long a node may apply no metadata. A large image takes seconds, and a disk
-     * that stalls for as long does not keep the node from serving its partitions.
+     * How many session timeouts a node may go without applying metadata. A large image takes
+     * seconds, and a disk that stalls for as long does not keep the node from serving its
+     * partitions.
      */
     private static final int STALL_SESSIONS = 5;
 
-    /** In sessions: a check that has no result by then has no witness, and the node is trusted. */
+    /**
+     * After this many session timeouts, a check without a result is taken to have no witness, and
+     * the node is trusted.
+     */
     static final int DOUBT_SESSIONS = 2;
 
-    /** In sessions: how long ISR proposals wait for a delayed check. Writes can wait for them. */
+    /**
+     * How many session timeouts ISR proposals wait for a delayed check. It is limited because
+     * writes may be waiting for those proposals.
+     */
     static final int DEFERRAL_SESSIONS_MAX = 10;
 
     private final long sessionNanos;
@@ -31,22 +38,22 @@ final class Reachability {
     private long heartbeatNanos;
     private boolean everReached;
 
-    /** When it last responded to anybody, or else when this check began. */
+    /** When the node last responded to a probe, or else when this check began. */
     private long respondedNanos;
 
-    /** When it last responded to anybody, or its heartbeats resumed. */
+    /** When the node last responded to a probe, or its heartbeats resumed. */
     private long reachedNanos;
 
-    /** Whether a witness has failed to reach it since then. */
+    /** Whether a witness has failed to reach the node since {@link #reachedNanos}. */
     private boolean confirmed;
 
     private long appliedIndex = -1;
     private long committedIndex = -1;
 
-    /** When it last applied metadata or had all of it, or its heartbeats resumed. */
+    /** When the node last applied metadata or was caught up, or its heartbeats resumed. */
     private long progressNanos;
 
-    /** When it last showed a symptom, and what was committed then. */
+    /** When the node last showed a symptom. {@link #suspectIndex} is the committed index then. */
     private long suspectNanos;
 
     private long suspectIndex;
@@ -71,7 +78,10 @@ final class Reachability {
         this.excuseChangedNanos = nowNanos;
     }
 
-    /** Present from the decision to fence the node until it has been well for a whole session. */
+    /**
+     * Why the node is unreachable. Present from the decision to fence it until it has been healthy
+     * for a whole session timeout.
+     */
     Optional<Unreachable> verdict() {
         return verdict;
     }
@@ -94,7 +104,7 @@ final class Reachability {
         committedIndex = committed;
     }
 
-    /** It responded to the controller or to a witness. */
+    /** Records that the node responded to the controller or to a witness. */
     void onReached(long nowNanos) {
         everReached = true;
         respondedNanos = nowNanos;
@@ -102,7 +112,7 @@ final class Reachability {
         confirmed = false;
     }
 
-    /** It did not respond to a witness that was asked at {@code askedNanos}. */
+    /** Records that the node did not respond to a witness that was asked at {@code askedNanos}. */
     void onWitnessFailed(long askedNanos) {
         confirmed |= askedNanos - reachedNanos >= 0;
     }
@@ -123,13 +133,16 @@ final class Reachability {
         return nowNanos - reachedNanos > sessionNanos / 2;
     }
 
-    /** Whether it shows a symptom of either kind. */
+    /** Whether the node sends heartbeats, but does not respond to probes or apply metadata. */
     boolean isSuspect(long nowNanos) {
         return isHeard(nowNanos)
                 && (isOverdue(nowNanos) || heartbeatNanos - progressNanos > sessionNanos / 2);
     }
 
-    /** Whether its node port is being checked. That ends within a bounded time. */
+    /**
+     * Whether the check of the node's port has no result yet. It stays true only for a limited
+     * time.
+     */
     boolean isInDoubt(long nowNanos) {
         long limitNanos = DOUBT_SESSIONS * sessionNanos;
         if (!excused && isOverdue(nowNanos) && nowNanos - excusedNanos < limitNanos) {

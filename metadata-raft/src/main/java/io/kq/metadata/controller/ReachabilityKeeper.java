@@ -33,7 +33,7 @@ final class ReachabilityKeeper {
 
     private final ControllerTenure tenure;
     private final ControllerPorts ports;
-    private final ReachabilityPorts own;
+    private final ReachabilityPorts reachabilityPorts;
     private final DiskReports disks;
     private final long sessionNanos;
     private final long intervalNanos;
@@ -53,7 +53,7 @@ final class ReachabilityKeeper {
         private boolean probing;
         private boolean lastProbeFailed;
 
-        /** How often it gave no answer as a witness, as an older version does. */
+        /** How often it returned no result as a witness, as an older version does. */
         private int abstentions;
 
         Node(BrokerImage broker, Reachability state) {
@@ -67,12 +67,12 @@ final class ReachabilityKeeper {
     ReachabilityKeeper(
             ControllerTenure tenure,
             ControllerPorts ports,
-            ReachabilityPorts own,
+            ReachabilityPorts reachabilityPorts,
             DiskReports disks,
             Duration session) {
         this.tenure = tenure;
         this.ports = ports;
-        this.own = own;
+        this.reachabilityPorts = reachabilityPorts;
         this.disks = disks;
         this.sessionNanos = session.toNanos();
         this.intervalNanos = Math.min(INTERVAL_MAX.toNanos(), sessionNanos / 4);
@@ -84,9 +84,9 @@ final class ReachabilityKeeper {
     /** Every unfenced node is in doubt until this controller has reached it. */
     void begin(List<BrokerImage> unfenced, long nowNanos) {
         unfenced.stream()
-                .filter(broker -> broker.id() != own.nodeId())
+                .filter(broker -> broker.id() != reachabilityPorts.nodeId())
                 .forEach(broker -> track(broker, nowNanos));
-        own.publish().accept(unreachable);
+        reachabilityPorts.publish().accept(unreachable);
     }
 
     private Node track(BrokerImage broker, long nowNanos) {
@@ -98,15 +98,16 @@ final class ReachabilityKeeper {
         return node;
     }
 
-    /** A node has called, whatever the response is. */
+    /** Records a call from a node, even one that the controller rejects. */
     void onContact(int nodeId) {
-        if (nodeId != own.nodeId() && tenure.image().broker(nodeId).isPresent()) {
+        if (nodeId != reachabilityPorts.nodeId() && tenure.image().broker(nodeId).isPresent()) {
             isolation.onContact(nodeId, ports.clock().nanoTime());
         }
     }
 
     void onHeartbeat(BrokerImage broker, long appliedIndex, long nowNanos) {
-        if (broker.id() == own.nodeId() || !own.enabled().getAsBoolean()) {
+        if (broker.id() == reachabilityPorts.nodeId()
+                || !reachabilityPorts.enabled().getAsBoolean()) {
             return;
         }
         Node node = track(broker, nowNanos);
@@ -122,10 +123,10 @@ final class ReachabilityKeeper {
         if (disks.isStalled(nodeId)) {
             return false;
         }
-        if (!own.enabled().getAsBoolean()) {
+        if (!reachabilityPorts.enabled().getAsBoolean()) {
             return true;
         }
-        if (nodeId == own.nodeId()) {
+        if (nodeId == reachabilityPorts.nodeId()) {
             return !isolation.isInDoubt(peers(), nowNanos);
         }
         Node node = nodes.get(nodeId);
@@ -140,18 +141,18 @@ final class ReachabilityKeeper {
                 .toList();
     }
 
-    /** By node id. They stay fenced until they are no longer listed. */
+    /** The unreachable nodes by id. They stay fenced until they are no longer listed. */
     Map<Integer, Unreachable> unreachable() {
         return unreachable;
     }
 
     /** A leader that no follower can call would remove every successor before it is fenced. */
     boolean defersIsrProposalsOf(int nodeId) {
-        if (!own.enabled().getAsBoolean()) {
+        if (!reachabilityPorts.enabled().getAsBoolean()) {
             return false;
         }
         long nowNanos = ports.clock().nanoTime();
-        if (nodeId == own.nodeId()) {
+        if (nodeId == reachabilityPorts.nodeId()) {
             return isolation.isInDoubt(peers(), nowNanos)
                     || (!otherVoters().isEmpty() && isolation.mayResignSoon(peers(), nowNanos));
         }
@@ -164,19 +165,25 @@ final class ReachabilityKeeper {
         return node != null && node.state.needsFencing(ports.clock().nanoTime());
     }
 
-    /** Heartbeats are as slow as votes, so sessions are extended together with elections. */
+    /**
+     * The multiplier of the session timeout. Heartbeats are as slow as votes, so sessions are
+     * extended together with the election timeout.
+     */
     int sessionFactor() {
-        return Math.min(SESSION_FACTOR_MAX, own.electionBackoff().getAsInt());
+        return Math.min(SESSION_FACTOR_MAX, reachabilityPorts.electionBackoff().getAsInt());
     }
 
-    /** Whether a node whose session has expired is to blame for that. May resign instead. */
+    /**
+     * Whether a node whose session has expired may be fenced. If the controller itself seems to be
+     * unreachable, this may transfer the quorum's leadership instead.
+     */
     boolean mayFenceSilent(long nowNanos) {
-        if (disks.isBlocked(own.nodeId())) {
+        if (disks.isBlocked(reachabilityPorts.nodeId())) {
             // Heartbeats arrive on threads that also write to that disk. The next controller would
             // commit the fencing, and so leave the partitions to the one node that is stuck.
             return false;
         }
-        if (!own.enabled().getAsBoolean()) {
+        if (!reachabilityPorts.enabled().getAsBoolean()) {
             return true;
         }
         List<Integer> peers = peers();
@@ -188,13 +195,13 @@ final class ReachabilityKeeper {
                     "Other voters respond but send no heartbeats, so they may be unable to reach"
                             + " this node's node.listener; transferring leadership voters={}",
                     successors);
-            own.resign().accept(successors);
+            reachabilityPorts.resign().accept(successors);
         }
         return response == ControllerIsolation.Response.FENCE;
     }
 
     void tick(long nowNanos) {
-        if (!own.enabled().getAsBoolean()) {
+        if (!reachabilityPorts.enabled().getAsBoolean()) {
             nodes.clear();
             publish(Map.of());
             return;
@@ -205,7 +212,9 @@ final class ReachabilityKeeper {
             probeAll(nowNanos);
         }
         boolean mayFence =
-                suspectsAreFew(nowNanos) && sessionFactor() == 1 && !disks.isBlocked(own.nodeId());
+                suspectsAreFew(nowNanos)
+                        && sessionFactor() == 1
+                        && !disks.isBlocked(reachabilityPorts.nodeId());
         nodes.values().forEach(node -> node.state.judge(mayFence, nowNanos));
         publish(verdicts());
     }
@@ -214,7 +223,7 @@ final class ReachabilityKeeper {
         if (!next.equals(unreachable)) {
             next.forEach(this::logIfNew);
             unreachable = next;
-            own.publish().accept(next);
+            reachabilityPorts.publish().accept(next);
         }
     }
 
@@ -246,7 +255,7 @@ final class ReachabilityKeeper {
 
     /** If most brokers look unreachable, the fault is elsewhere, and nobody could take over. */
     private boolean suspectsAreFew(long nowNanos) {
-        int brokers = tenure.image().isControllerOnly(own.nodeId()) ? 0 : 1;
+        int brokers = tenure.image().isControllerOnly(reachabilityPorts.nodeId()) ? 0 : 1;
         int suspects = 0;
         for (Node node : nodes.values()) {
             if (node.hostsReplicas) {
@@ -262,7 +271,8 @@ final class ReachabilityKeeper {
         for (Node node : nodes.values()) {
             if (node.state.isHeard(nowNanos)) {
                 if (node.lastProbeFailed || node.state.isOverdue(nowNanos)) {
-                    witnessesOf(node, nowNanos).forEach(witness -> ask(witness, node, nowNanos));
+                    witnessesOf(node, nowNanos)
+                            .forEach(witness -> probeThroughWitness(witness, node, nowNanos));
                 }
                 probe(node);
             }
@@ -286,8 +296,8 @@ final class ReachabilityKeeper {
             return;
         }
         node.probing = true;
-        then(
-                own.probe().reaches(node.id, probeTimeout),
+        continueOnLoop(
+                reachabilityPorts.probe().reaches(node.id, probeTimeout),
                 reached -> {
                     node.probing = false;
                     node.lastProbeFailed = !reached.orElse(false);
@@ -297,7 +307,10 @@ final class ReachabilityKeeper {
                 });
     }
 
-    /** Brokers first: they are the followers. The same ones each time, so that verdicts last. */
+    /**
+     * Chooses the nodes that probe a suspect. Brokers are preferred, because they are its
+     * followers. The choice is stable, so that verdicts do not flap.
+     */
     private List<Node> witnessesOf(Node suspect, long nowNanos) {
         return nodes.values().stream()
                 .filter(node -> node.id != suspect.id && node.state.isHeard(nowNanos))
@@ -309,9 +322,9 @@ final class ReachabilityKeeper {
                 .toList();
     }
 
-    private void ask(Node witness, Node suspect, long askedNanos) {
-        then(
-                own.probe().reachesFrom(witness.id, suspect.id, probeTimeout),
+    private void probeThroughWitness(Node witness, Node suspect, long askedNanos) {
+        continueOnLoop(
+                reachabilityPorts.probe().reachesFrom(witness.id, suspect.id, probeTimeout),
                 reached -> {
                     if (reached.isEmpty()) {
                         witness.abstentions++;
@@ -323,8 +336,8 @@ final class ReachabilityKeeper {
                 });
     }
 
-    /** Continues on the loop, with an empty result after a failure. */
-    private <T> void then(CompletableFuture<T> call, Consumer<Optional<T>> next) {
+    /** Runs {@code next} on the event loop, with an empty result if the call fails. */
+    private <T> void continueOnLoop(CompletableFuture<T> call, Consumer<Optional<T>> next) {
         var unused =
                 call.whenComplete(
                         (result, failure) ->
@@ -335,11 +348,11 @@ final class ReachabilityKeeper {
     private List<Integer> otherVoters() {
         return tenure.image().voters().voters().stream()
                 .map(Voter::nodeId)
-                .filter(id -> id != own.nodeId())
+                .filter(id -> id != reachabilityPorts.nodeId())
                 .toList();
     }
 
-    /** As {@link ControllerIsolation} defines them. */
+    /** The controller's peers, as {@link ControllerIsolation} defines them. */
     private List<Integer> peers() {
         MetadataImage image = tenure.image();
         List<Integer> voters = otherVoters();

@@ -7,13 +7,14 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /**
- * What the controller needs to find nodes that cannot be called. Used on its loop; nothing blocks.
+ * What the controller needs to find nodes that cannot be called. It is used on the controller's
+ * event loop, so nothing may block.
  *
  * @param nodeId the controller's own node
- * @param enabled while false, only a silent node is fenced
+ * @param enabled while false, no node is fenced for being unreachable
  * @param electionBackoff above 1 while the metadata quorum is slow
  * @param resign transfers this node's Raft leaderships to one of the given voters
- * @param publish told each change of the unreachable nodes, by id
+ * @param publish receives the unreachable nodes, by id, whenever they change
  */
 public record ReachabilityPorts(
         int nodeId,

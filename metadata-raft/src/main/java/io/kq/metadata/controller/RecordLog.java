@@ -5,16 +5,16 @@ import io.kq.metadata.record.MetadataBatch;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where decided batches go to be agreed on. The adapter to the consensus library has a method of
- * this shape; neither knows the other.
+ * The Raft log to which the controller appends its batches. The Ratis adapter has a method with
+ * this signature, so neither package imports the other.
  */
 @FunctionalInterface
 public interface RecordLog {
 
     /**
-     * Appends a batch as one entry. Any thread; never blocks.
+     * Appends a batch as one entry. Any thread may call it, and it never blocks.
      *
-     * @return completes when the entry was applied on this node. A failure of any kind means that
+     * @return a future that completes when this node has applied the entry. Any failure means that
      *     the outcome is unknown: the entry may still be committed.
      */
     CompletableFuture<AppliedEntry> append(MetadataBatch batch);

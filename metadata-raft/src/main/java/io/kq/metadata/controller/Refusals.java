@@ -3,7 +3,10 @@ package io.kq.metadata.controller;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
-/** Refusals that are the controller's own and no operation's. */
+/**
+ * The errors that come from the controller's own state or limits, and not from deciding an
+ * operation.
+ */
 final class Refusals {
 
     private Refusals() {}

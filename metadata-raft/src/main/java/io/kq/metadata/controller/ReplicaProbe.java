@@ -8,30 +8,32 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * How the controller finds out where the logs of a broker's replicas end. Implemented over the node
- * port.
+ * The controller's calls to a broker about its replicas' logs, made over the node port. Any thread
+ * may call them, and they never block.
  */
 public interface ReplicaProbe {
 
     /**
-     * Asks a broker once. Any thread; never blocks.
+     * Asks a broker for the state of its logs, without retries.
      *
-     * @return in the order of {@code replicas}; empty: the log is not open yet. Fails if the broker
-     *     does not answer, or is another incarnation than the image says
+     * @return one report for each of {@code replicas}, in order, which is empty if the log is not
+     *     open yet. Fails if the broker does not respond, or is not the incarnation in the image
      */
     CompletableFuture<List<Optional<ReplicaReport>>> describe(
             BrokerImage broker, List<TopicIdPartition> replicas);
 
     /**
-     * Asks a broker once to delete records, before it is elected (rule 24). The next reports show
-     * whether it has. Any thread; never blocks.
+     * Asks a broker to delete records before it is elected, so that records that another replica
+     * has deleted do not reappear (rule 24). There is no retry or response: the next reports show
+     * whether it has.
      */
     void delete(BrokerImage broker, List<Deletion> deletions);
 
     /**
-     * The records of a replica before {@code startOffset}.
+     * A request to delete a replica's records before {@code startOffset}.
      *
-     * @param leaderEpoch in which the partition has no leader. The request is void in any other
+     * @param leaderEpoch the epoch in which the partition has no leader. The request has no effect
+     *     in any other
      */
     record Deletion(TopicIdPartition replica, int leaderEpoch, long startOffset) {}
 }

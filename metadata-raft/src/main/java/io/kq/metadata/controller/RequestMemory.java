@@ -9,24 +9,28 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * When the answers to requests may be forgotten: soft state of one tenure. Ages are measured by
- * this controller's monotonic clock from when it first saw them, so that clocks of different
- * machines, or one that jumps, never shorten them. Loop thread only.
+ * Decides when the responses that the image stores for retried requests expire. It is soft state of
+ * one term, used only on the controller's event loop.
+ *
+ * <p>A response's age counts from when this controller first saw it, on the monotonic clock, so
+ * clock skew or a clock jump never expires it early.
  */
 final class RequestMemory {
 
-    private record Seen(UUID requestId, int replyBytes, long atNanos) {}
+    private record StoredResponse(UUID requestId, int replyBytes, long atNanos) {}
 
-    /** Most replies are a few bytes; that of deleted ACLs lists them all. */
+    /**
+     * The limit on the total size. Most responses are a few bytes, but DeleteAcls lists every ACL.
+     */
     static final long REPLY_BYTES_MAX = 8 << 20;
 
-    /** Oldest first. Invariant: the same requests as in the committed image. */
-    private final Deque<Seen> seen = new ArrayDeque<>();
+    /** The requests whose responses are in the committed image, oldest first. */
+    private final Deque<StoredResponse> stored = new ArrayDeque<>();
 
     private final long ttlNanos;
     private final int countMax;
 
-    /** Of all in {@link #seen}. */
+    /** The total size of the responses in {@link #stored}. */
     private long replyBytes;
 
     RequestMemory(long ttlNanos, int countMax, Map<UUID, RequestResult> known, long nowNanos) {
@@ -36,20 +40,21 @@ final class RequestMemory {
     }
 
     void add(UUID requestId, RequestResult reply, long nowNanos) {
-        seen.add(new Seen(requestId, reply.result().length, nowNanos));
+        stored.add(new StoredResponse(requestId, reply.result().length, nowNanos));
         replyBytes += reply.result().length;
     }
 
     /**
-     * The requests to forget now, at most {@code limit}; the same again until {@link #forgotten}.
+     * Returns up to {@code limit} requests that are too old, or exceed the count or size limit.
+     * They are returned again until {@link #forgotten} is called.
      */
     List<UUID> due(long nowNanos, int limit) {
         List<UUID> due = new ArrayList<>();
-        int over = seen.size() - countMax;
+        int countOver = stored.size() - countMax;
         long bytesOver = replyBytes - REPLY_BYTES_MAX;
-        for (Seen request : seen) {
-            boolean old = nowNanos - request.atNanos() >= ttlNanos;
-            if (due.size() == limit || (!old && due.size() >= over && bytesOver <= 0)) {
+        for (StoredResponse request : stored) {
+            boolean expired = nowNanos - request.atNanos() >= ttlNanos;
+            if (due.size() == limit || (!expired && due.size() >= countOver && bytesOver <= 0)) {
                 break;
             }
             due.add(request.requestId());
@@ -58,10 +63,10 @@ final class RequestMemory {
         return due;
     }
 
-    /** The oldest {@code count} are no longer in the image. */
+    /** Records that the oldest {@code count} responses were removed from the image. */
     void forgotten(int count) {
         for (int i = 0; i < count; i++) {
-            replyBytes -= seen.remove().replyBytes();
+            replyBytes -= stored.remove().replyBytes();
         }
     }
 }

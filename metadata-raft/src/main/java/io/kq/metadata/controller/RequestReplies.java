@@ -18,13 +18,16 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Replies as they are kept for repeated requests: one byte for the kind, then what is needed to say
- * the same again. Small, since thousands of them are part of the image: where a topic's replicas
- * are is read from the image.
+ * The formats in which responses are stored for retried requests: one byte for the kind, then what
+ * is needed to rebuild the response. The image holds thousands, so they are kept small. A topic's
+ * replica assignment, for example, is read from the image instead.
  */
 final class RequestReplies {
 
-    /** One kind of reply. The kinds' numbers are in the log: they are never given anew. */
+    /**
+     * The format of one kind of response. Its number is stored in the log, and must never be
+     * reused.
+     */
     static final class Kind<R> {
         private final byte number;
         private final Writer<R> writer;
@@ -42,9 +45,10 @@ final class RequestReplies {
         }
 
         /**
-         * The reply again.
+         * Rebuilds a stored response.
          *
-         * @throws RejectedException INVALID_ARGUMENT: the request with this id was another one
+         * @throws RejectedException INVALID_ARGUMENT if the request id was used for another kind of
+         *     operation
          */
         R fromBytes(byte[] bytes, MetadataImage image) {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
@@ -85,8 +89,8 @@ final class RequestReplies {
                     (body, image) -> new ProducerIdBlock(body.getLong(), body.getInt()));
 
     /**
-     * Of an election of these partitions: that it was held. Repeated, it says who leads now, and
-     * that nothing more is needed.
+     * Stores only that the election took place. A retry gets the current leaders of these
+     * partitions, with the result that no election is needed.
      */
     static Kind<List<ElectionResult>> election(List<TopicPartition> partitions) {
         return new Kind<>(
@@ -98,7 +102,7 @@ final class RequestReplies {
                                 .toList());
     }
 
-    /** Of added partitions: the topic, and which of its partitions were new. */
+    /** Stores the topic and the number of added partitions. */
     static final Kind<TopicCreation> PARTITIONS_ADDED =
             new Kind<>(
                     5,
@@ -128,7 +132,7 @@ final class RequestReplies {
 
     static final Kind<Integer> ACLS_CREATED = count(11);
 
-    /** Whole: they are not in the image any more. */
+    /** Stores the ACLs in full, because they are no longer in the image. */
     static final Kind<List<AclBinding>> ACLS_DELETED =
             new Kind<>(
                     12,

@@ -23,11 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sessions of one tenure: who was heard when. Only transitions become records. Loop thread only.
+ * Handles broker registrations and heartbeats for one term, and fences and unfences brokers, like
+ * Kafka's {@code BrokerHeartbeatManager}. Sessions are soft state, and only transitions become
+ * records. Used only on the controller's event loop.
  *
- * <p>A session ends by silence, or at once when the broker's port refuses. A broker that cannot be
- * called is fenced although its session lasts ({@link ReachabilityKeeper}). A pause of this process
- * is no silence of the brokers: a tick that comes late gives every session its time again.
+ * <p>A broker is fenced when its session times out, or at once when its port refuses connections. A
+ * broker that sends heartbeats but cannot be called is fenced too (see {@link ReachabilityKeeper}).
+ * A pause of the controller must not count against the brokers, so a late tick restarts every
+ * session timeout.
  */
 final class SessionKeeper {
 
@@ -49,7 +52,10 @@ final class SessionKeeper {
     private Takeover takeover = new Takeover(List.of(), FormerLeader.NONE.nodeId(), 0, 0);
 
     /**
-     * @param onTransition told when a broker was fenced, unfenced, or handed over
+     * Creates a keeper without sessions.
+     *
+     * @param onTransition runs after a broker is fenced or unfenced, or its leaderships are moved
+     *     for a controlled shutdown
      */
     SessionKeeper(
             ControllerTenure tenure,
@@ -69,9 +75,9 @@ final class SessionKeeper {
     }
 
     /**
-     * A new controller has heard nobody yet: gives every unfenced broker a full session, and dials
-     * them, so that the dead ones do not get it. Of the former leader's session a part is over
-     * already, half of it at most.
+     * Opens a session for every unfenced broker, since a new controller has had no heartbeats yet.
+     * It also probes them, so that dead brokers are fenced without waiting for the timeout. The
+     * previous quorum leader's session is shortened by its known silence, but at most by half.
      */
     void begin(FormerLeader former, long nowNanos) {
         lastTickNanos = nowNanos;
@@ -80,7 +86,7 @@ final class SessionKeeper {
                 tenure.image().allBrokers().stream().filter(broker -> !broker.fenced()).toList();
         for (BrokerImage broker : unfenced) {
             long heard = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
-            open(broker.id(), broker.brokerEpoch(), heard);
+            renewSession(broker.id(), broker.brokerEpoch(), heard);
         }
         reachability.ifPresent(keeper -> keeper.begin(unfenced, nowNanos));
         takeover = new Takeover(unfenced, former.nodeId(), sessionNanos / 2, nowNanos);
@@ -109,83 +115,89 @@ final class SessionKeeper {
             return;
         }
         reachability.ifPresent(keeper -> keeper.onContact(registration.brokerId()));
-        BrokerImage known = tenure.image().brokers().get(registration.brokerId());
-        if (known == null) {
-            admit(registration, BrokerDecisions.NONE_GONE, reply);
-        } else if (known.incarnationId().equals(registration.incarnationId())) {
-            resume(known, registration, reply);
-        } else if (known.fenced() && !sessions.containsKey(known.id())) {
-            admit(registration, known.brokerEpoch(), reply);
+        BrokerImage registered = tenure.image().brokers().get(registration.brokerId());
+        if (registered == null) {
+            enqueueRegistration(registration, BrokerDecisions.NONE_GONE, reply);
+        } else if (registered.incarnationId().equals(registration.incarnationId())) {
+            reopenSession(registered, registration, reply);
+        } else if (registered.fenced() && !sessions.containsKey(registered.id())) {
+            enqueueRegistration(registration, registered.brokerEpoch(), reply);
         } else {
-            registerInPlaceOf(known, registration, reply);
+            registerInPlaceOf(registered, registration, reply);
         }
     }
 
     /**
-     * A registered incarnation opens a new session, as all do after a controller failover. There is
-     * nothing to decide, and it sends no heartbeat until it has the response: behind a long queue
-     * of operations its session would expire.
+     * Reopens the session of a registered incarnation, as every broker does after a controller
+     * failover. This needs no record and bypasses the queue: the broker sends no heartbeat until it
+     * has the response, so its session could expire behind a long queue.
      */
-    private void resume(
-            BrokerImage known, Registration registration, CompletableFuture<Long> reply) {
+    private void reopenSession(
+            BrokerImage registered, Registration registration, CompletableFuture<Long> reply) {
         if (tenure.isStalled()) {
-            heardIfOpen(known.id(), known.brokerEpoch());
+            renewSessionIfOpen(registered.id(), registered.brokerEpoch());
             reply.completeExceptionally(Refusals.stalled());
         } else {
-            admitted(registration, known.brokerEpoch(), reply);
+            onRegistered(registration, registered.brokerEpoch(), reply);
         }
     }
 
-    /** Two processes of one id: the second one is turned away while the first is alive. */
+    /**
+     * Registers a new incarnation of a broker id that may still be in use. It is rejected if the
+     * old process is alive. Otherwise the old one is fenced first.
+     */
     private void registerInPlaceOf(
-            BrokerImage known, Registration registration, CompletableFuture<Long> reply) {
+            BrokerImage registered, Registration registration, CompletableFuture<Long> reply) {
         long sinceNanos = ports.clock().nanoTime();
         Dials.await(
-                ports.probe().probe(known),
+                ports.probe().probe(registered),
                 ports.loop(),
                 answer -> {
-                    BrokerSession session = sessions.get(known.id());
+                    BrokerSession session = sessions.get(registered.id());
                     boolean heard =
                             session != null
-                                    && session.brokerEpoch() == known.brokerEpoch()
+                                    && session.brokerEpoch() == registered.brokerEpoch()
                                     && session.heardSince(sinceNanos);
                     if (tenure.isOver()) {
                         reply.completeExceptionally(Refusals.notController());
                     } else if (answer == Answer.ANSWERED || heard) {
-                        reply.completeExceptionally(inUse(known));
+                        reply.completeExceptionally(inUse(registered));
                     } else {
-                        fence(known.id(), known.brokerEpoch(), "replaced", () -> true);
-                        admit(registration, known.brokerEpoch(), reply);
+                        fence(registered.id(), registered.brokerEpoch(), "replaced", () -> true);
+                        enqueueRegistration(registration, registered.brokerEpoch(), reply);
                     }
                 });
     }
 
-    private static RejectedException inUse(BrokerImage known) {
+    private static RejectedException inUse(BrokerImage registered) {
         String where =
-                known.endpoint(BrokerImage.NODE_LISTENER)
+                registered
+                        .endpoint(BrokerImage.NODE_LISTENER)
                         .map(e -> " at " + e.host() + ":" + e.port())
                         .orElse("");
         return new RejectedException(
                 ErrorCode.INVALID_ARGUMENT,
                 "broker id "
-                        + known.id()
+                        + registered.id()
                         + " is in use by another process"
                         + where
                         + "; give this node another node.id, or stop that one");
     }
 
-    private void admit(Registration registration, long goneEpoch, CompletableFuture<Long> reply) {
+    private void enqueueRegistration(
+            Registration registration, long replacedEpoch, CompletableFuture<Long> reply) {
         tenure.enqueue(
                 PendingOperation.internal(
-                        (image, turn) -> decisions.register(registration, goneEpoch, image, turn),
+                        (image, turn) ->
+                                decisions.register(registration, replacedEpoch, image, turn),
                         new Outcome<>(
-                                brokerEpoch -> admitted(registration, brokerEpoch, reply),
+                                brokerEpoch -> onRegistered(registration, brokerEpoch, reply),
                                 reply::completeExceptionally)));
     }
 
-    private void admitted(
+    private void onRegistered(
             Registration registration, long brokerEpoch, CompletableFuture<Long> reply) {
-        open(registration.brokerId(), brokerEpoch, ports.clock().nanoTime());
+        renewSession(registration.brokerId(), brokerEpoch, ports.clock().nanoTime());
         LOG.info(
                 "Registered broker={} brokerEpoch={} incarnation={} clean={}",
                 registration.brokerId(),
@@ -198,8 +210,8 @@ final class SessionKeeper {
         reply.complete(brokerEpoch);
     }
 
-    /** The incarnation's session, which begins now if it is not there yet. */
-    private BrokerSession open(int brokerId, long brokerEpoch, long nowNanos) {
+    /** Records a contact in the incarnation's session, which is created if necessary. */
+    private BrokerSession renewSession(int brokerId, long brokerEpoch, long nowNanos) {
         BrokerSession session = sessions.get(brokerId);
         if (session == null || session.brokerEpoch() != brokerEpoch) {
             session = new BrokerSession(brokerId, brokerEpoch, tenure.image().index(), nowNanos);
@@ -211,13 +223,13 @@ final class SessionKeeper {
     }
 
     /**
-     * Who is turned away while a commit is late is not silent. Else a disk that stalls under the
-     * Raft log would have all brokers fenced as soon as it goes on.
+     * Counts a call that is rejected during a commit stall as a contact. Otherwise a stalled disk
+     * under the Raft log would get all brokers fenced as soon as it recovers.
      */
-    private void heardIfOpen(int brokerId, long brokerEpoch) {
+    private void renewSessionIfOpen(int brokerId, long brokerEpoch) {
         BrokerSession session = sessions.get(brokerId);
         if (session != null && session.brokerEpoch() == brokerEpoch) {
-            open(brokerId, brokerEpoch, ports.clock().nanoTime());
+            renewSession(brokerId, brokerEpoch, ports.clock().nanoTime());
         }
     }
 
@@ -225,7 +237,7 @@ final class SessionKeeper {
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown) {
         reachability.ifPresent(keeper -> keeper.onContact(brokerId));
         if (tenure.isStalled()) {
-            heardIfOpen(brokerId, brokerEpoch);
+            renewSessionIfOpen(brokerId, brokerEpoch);
             throw Refusals.stalled();
         }
         BrokerImage broker = tenure.image().brokers().get(brokerId);
@@ -233,7 +245,7 @@ final class SessionKeeper {
             throw BrokerDecisions.fencedEpoch(brokerId, brokerEpoch);
         }
         long nowNanos = ports.clock().nanoTime();
-        BrokerSession session = open(brokerId, brokerEpoch, nowNanos);
+        BrokerSession session = renewSession(brokerId, brokerEpoch, nowNanos);
         session.heartbeat(wantsShutdown, nowNanos);
         reachability.ifPresent(keeper -> keeper.onHeartbeat(broker, appliedIndex, nowNanos));
         if (broker.fenced()
@@ -248,8 +260,9 @@ final class SessionKeeper {
     }
 
     /**
-     * A broker that wants to stop hands over first (rule 30). What it is the last to have it leads
-     * until it goes. It also waits for a demoted broker to take its place in the ISRs.
+     * Advances a controlled shutdown, and returns whether the broker may stop. Its leaderships move
+     * first, so that its partitions stay available (rule 30). It keeps those that no other replica
+     * can take until it stops. It also waits for a demoted broker to replace it in the ISRs.
      */
     private boolean mayShutDown(BrokerImage broker, BrokerSession session) {
         if (broker.fenced()) {
@@ -270,7 +283,7 @@ final class SessionKeeper {
         return reachability.map(keeper -> keeper.defersIsrProposalsOf(brokerId)).orElse(false);
     }
 
-    /** The broker ended its session after it was let go. */
+    /** Fences a broker that has closed its session after a controlled shutdown. */
     void left(int brokerId, long brokerEpoch) {
         if (unfenced(brokerId, brokerEpoch).isPresent()) {
             fence(brokerId, brokerEpoch, "left", () -> true);
@@ -319,13 +332,14 @@ final class SessionKeeper {
             }
         }
         for (int brokerId : keeper.unreachable().keySet()) {
-            // With many partitions a fencing takes a while, and those behind it may recover.
-            BooleanSupplier stillTrue = () -> keeper.needsFencing(brokerId);
+            // Fencing a broker with many partitions is slow, and the next in the queue may recover
+            // meanwhile.
+            BooleanSupplier causeHolds = () -> keeper.needsFencing(brokerId);
             tenure.image()
                     .broker(brokerId)
-                    .filter(broker -> !broker.fenced() && stillTrue.getAsBoolean())
+                    .filter(broker -> !broker.fenced() && causeHolds.getAsBoolean())
                     .map(BrokerImage::brokerEpoch)
-                    .ifPresent(epoch -> fence(brokerId, epoch, "unreachable", stillTrue));
+                    .ifPresent(epoch -> fence(brokerId, epoch, "unreachable", causeHolds));
         }
     }
 
@@ -334,25 +348,28 @@ final class SessionKeeper {
     }
 
     /**
-     * Silence is asked about again while the session lasts: a killed process loses its sockets one
-     * by one, and may still take a connection when its stream has broken.
+     * Probes a broker, and fences it if its process is gone. A probe without a response is retried
+     * until the broker makes contact or is fenced: a killed process closes its sockets one by one,
+     * so it may still accept a connection after its stream has broken.
      */
     private void probeAndFence(
             BrokerImage broker, long sinceNanos, int earlierDials, Runnable afterDial) {
-        BooleanSupplier unheard = () -> notHeardSince(broker, sinceNanos);
+        BooleanSupplier stillSilent = () -> notHeardSince(broker, sinceNanos);
         Runnable redial =
                 () -> {
                     if (!tenure.isOver()
                             && unfenced(broker.id(), broker.brokerEpoch()).isPresent()
-                            && unheard.getAsBoolean()) {
+                            && stillSilent.getAsBoolean()) {
                         probeAndFence(broker, sinceNanos, earlierDials + 1, () -> {});
                     }
                 };
         CompletableFuture<Answer> dial = ports.probe().probe(broker);
-        // However late: on a starved controller every dial is slow.
+        // Act on the result even after the timeout: on a starved controller every probe is slow.
         var unused =
                 dial.thenAccept(
-                        answer -> ports.loop().submit(() -> fenceIfGone(broker, answer, unheard)));
+                        answer ->
+                                ports.loop()
+                                        .submit(() -> fenceIfGone(broker, answer, stillSilent)));
         Dials.await(
                 dial,
                 ports.loop(),
@@ -364,19 +381,19 @@ final class SessionKeeper {
                 });
     }
 
-    private void fenceIfGone(BrokerImage broker, Answer answer, BooleanSupplier unheard) {
+    private void fenceIfGone(BrokerImage broker, Answer answer, BooleanSupplier stillSilent) {
         if (answer != Answer.REFUSED && answer != Answer.REPLACED) {
             return;
         }
         if (tenure.isStalled()) {
-            // The queue would reject it now.
-            ports.loop().schedule(STALL_RECHECK, () -> fenceIfGone(broker, answer, unheard));
+            // The queue rejects operations during a stall, so try again later.
+            ports.loop().schedule(STALL_RECHECK, () -> fenceIfGone(broker, answer, stillSilent));
         } else {
-            fence(broker.id(), broker.brokerEpoch(), "port " + answer, unheard);
+            fence(broker.id(), broker.brokerEpoch(), "port " + answer, stillSilent);
         }
     }
 
-    /** That incarnation, unless it was fenced or replaced. */
+    /** Returns the incarnation with this broker epoch, unless it was fenced or replaced. */
     private Optional<BrokerImage> unfenced(int brokerId, long brokerEpoch) {
         return Optional.ofNullable(tenure.image().brokers().get(brokerId))
                 .filter(broker -> broker.brokerEpoch() == brokerEpoch && !broker.fenced());
@@ -389,7 +406,7 @@ final class SessionKeeper {
                 || !session.heardSince(nanos);
     }
 
-    private void fence(int brokerId, long brokerEpoch, String cause, BooleanSupplier stillTrue) {
+    private void fence(int brokerId, long brokerEpoch, String cause, BooleanSupplier causeHolds) {
         BrokerSession session = sessions.get(brokerId);
         if (session == null || session.brokerEpoch() != brokerEpoch) {
             session = new BrokerSession(brokerId, brokerEpoch, 0, 0);
@@ -401,28 +418,29 @@ final class SessionKeeper {
                 session,
                 "Fenced broker={} brokerEpoch={} cause={}",
                 cause,
-                new Fencing(brokerId, brokerEpoch, stillTrue));
+                new Fencing(brokerId, brokerEpoch, causeHolds));
     }
 
     /**
-     * Looks again whether it is still called for when its turn comes; once begun, it goes through.
+     * Fences a broker if the cause still holds when the operation is decided. A fencing that has
+     * begun always completes, even if it takes several batches.
      */
     private final class Fencing implements Decision.Decider<Boolean> {
 
         private final int brokerId;
         private final long brokerEpoch;
-        private final BooleanSupplier stillTrue;
+        private final BooleanSupplier causeHolds;
         private boolean begun;
 
-        Fencing(int brokerId, long brokerEpoch, BooleanSupplier stillTrue) {
+        Fencing(int brokerId, long brokerEpoch, BooleanSupplier causeHolds) {
             this.brokerId = brokerId;
             this.brokerEpoch = brokerEpoch;
-            this.stillTrue = stillTrue;
+            this.causeHolds = causeHolds;
         }
 
         @Override
         public Decision<Boolean> decide(MetadataImage image, Turn turn) {
-            begun |= stillTrue.getAsBoolean();
+            begun |= causeHolds.getAsBoolean();
             return begun
                     ? decisions.fence(brokerId, brokerEpoch, image, turn)
                     : Decision.nothing(false);
@@ -454,7 +472,10 @@ final class SessionKeeper {
     }
 
     private void transition(
-            BrokerSession session, String fact, String cause, Decision.Decider<Boolean> decider) {
+            BrokerSession session,
+            String logMessage,
+            String cause,
+            Decision.Decider<Boolean> decider) {
         tenure.enqueue(
                 PendingOperation.internal(
                         decider,
@@ -463,13 +484,13 @@ final class SessionKeeper {
                                     session.endTransition();
                                     if (done) {
                                         LOG.info(
-                                                fact,
+                                                logMessage,
                                                 session.brokerId(),
                                                 session.brokerEpoch(),
                                                 cause);
                                         onTransition.run();
                                     }
                                 },
-                                refusal -> session.endTransition())));
+                                error -> session.endTransition())));
     }
 }

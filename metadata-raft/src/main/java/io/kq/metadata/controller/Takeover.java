@@ -23,8 +23,10 @@ final class Takeover {
     private long graceEndNanos;
 
     /**
-     * @param formerLeaderId dialled first, as the most likely to be dead
-     * @param graceNanos how long each broker's arrival protects those that are still awaited
+     * Starts waiting for these brokers.
+     *
+     * @param formerLeaderId the broker to probe first, as the most likely to be dead
+     * @param graceNanos how long each broker's first contact delays the fencing of the others
      */
     Takeover(List<BrokerImage> brokers, int formerLeaderId, long graceNanos, long nowNanos) {
         this.graceNanos = graceNanos;
@@ -46,12 +48,14 @@ final class Takeover {
         }
     }
 
-    /** Whether the broker may just be behind others that are still arriving. */
+    /**
+     * Whether the broker must not be fenced for silence yet, because others are still reconnecting.
+     */
     boolean excusesSilence(int brokerId, long nowNanos) {
         return awaited.contains(brokerId) && nowNanos - graceEndNanos < 0;
     }
 
-    /** The next broker that is still awaited and was not dialled. */
+    /** Returns the next broker that has neither made contact nor been probed. */
     Optional<BrokerImage> nextToDial() {
         BrokerImage next = undialled.poll();
         while (next != null && !awaited.contains(next.id())) {

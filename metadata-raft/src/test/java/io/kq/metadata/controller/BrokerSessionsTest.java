@@ -66,7 +66,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void brokerOfAnotherClusterIsRefused() {
+    void brokerOfAnotherClusterIsRejected() {
         var reply =
                 controller()
                         .register(
@@ -152,7 +152,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void nextControllerFinishesWhatWasLeftHalfDone() {
+    void nextControllerCompletesAnInterruptedTransition() {
         long epoch = up(1);
         create("t", 10);
         quorum.probes.put(1, Answer.REFUSED);
@@ -169,7 +169,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void refusingPortEndsTheSessionAtOnce() {
+    void refusedConnectionFencesTheBrokerAtOnce() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.REFUSED);
         controller().streamBroken(1, epoch);
@@ -178,7 +178,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void portThatRefusesOnlyAMomentAfterTheStreamBrokeEndsTheSessionToo() {
+    void connectionRefusedShortlyAfterTheStreamBrokeFencesTheBroker() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.SILENT);
         controller().streamBroken(1, epoch);
@@ -190,7 +190,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void silentPortIsDialledEverMoreSeldomAndNotAfterTheSession() {
+    void silentPortIsProbedWithBackoffUntilTheSessionExpires() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.SILENT);
         quorum.probed.clear();
@@ -201,7 +201,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void brokerThatIsHeardAgainIsNotDialledAgain() {
+    void probingStopsWhenTheBrokerMakesContact() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.SILENT);
         controller().streamBroken(1, epoch);
@@ -214,7 +214,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void brokersThatWereTurnedAwayWhileACommitHungAreNotFencedAfterIt() {
+    void brokersRejectedDuringACommitStallAreNotFencedAfterIt() {
         long epoch = up(1);
         up(2);
         up(3);
@@ -234,7 +234,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void anotherProcessInItsPlaceEndsTheSessionToo() {
+    void anotherIncarnationOnThePortFencesTheBroker() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.REPLACED);
         controller().streamBroken(1, epoch);
@@ -243,7 +243,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void brokenStreamOfALivingBrokerCostsNothing() {
+    void brokenStreamDoesNotFenceALiveBroker() {
         long epoch = up(1);
         for (Answer answer : List.of(Answer.ANSWERED, Answer.SILENT)) {
             quorum.probes.put(1, answer);
@@ -275,7 +275,7 @@ class BrokerSessionsTest {
 
     /** It was silent for as long as it takes to stand for election, or it would still lead. */
     @Test
-    void newControllerCountsTheSilenceOfTheFormerOne() {
+    void newControllerShortensThePreviousLeadersSession() {
         quorum.elect(1, false);
         quorum.settle();
         up(1);
@@ -290,7 +290,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void pauseOfTheControllerIsNoSilenceOfTheBrokers() {
+    void controllerPauseDoesNotExpireSessions() {
         long epoch = up(1);
         quorum.clock.advance(Duration.ofSeconds(20));
         quorum.settle();
@@ -326,7 +326,7 @@ class BrokerSessionsTest {
     }
 
     @Test
-    void secondProcessOfAnIdIsTurnedAwayWhileTheFirstAnswers() {
+    void duplicateBrokerIdIsRejectedWhileTheFirstProcessResponds() {
         long epoch = up(1);
         quorum.probes.put(1, Answer.ANSWERED);
         RejectedException refused = refusal(registering(1, 2));

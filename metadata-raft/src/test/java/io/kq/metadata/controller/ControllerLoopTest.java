@@ -102,7 +102,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void clusterIsBornWithTheFirstController() {
+    void firstControllerBootstrapsTheCluster() {
         assertThat(image().cluster().id()).isEqualTo(SimulatedQuorum.CLUSTER);
         assertThat(image().cluster().featureLevels())
                 .containsEntry(FeatureLevel.METADATA, FeatureLevel.METADATA_LATEST);
@@ -111,7 +111,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void onlyTheFirstUnknownTopicsOfATurnGetASuggestion() {
+    void onlyTheFirstUnknownTopicsOfABatchGetASuggestion() {
         send(Optional.empty(), topic("orders"));
         quorum.settle();
         List<CompletableFuture<UUID>> replies = new ArrayList<>();
@@ -143,7 +143,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void operationsAskedForTogetherAreDecidedInTheirOrderAndEachByItself() {
+    void operationsSubmittedTogetherAreDecidedInOrderAndIndependently() {
         int entries = quorum.log.size();
         Map<UUID, CreateTopic> wishes = new LinkedHashMap<>();
         wishes.put(new UUID(1, 1), topic("a"));
@@ -174,7 +174,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void refusalThatRestsOnTheSameBatchWaitsForIt() {
+    void errorThatDependsOnItsBatchWaitsForTheCommit() {
         send(Optional.empty(), topic("t"));
         var again = controller.submit(Optional.empty(), topic("t"));
         quorum.runLoops();
@@ -184,7 +184,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void refusalWithoutABatchIsAnsweredAtOnceAndWritesNothing() {
+    void errorWithoutABatchIsReturnedAtOnceAndWritesNothing() {
         int entries = quorum.log.size();
         var refused = controller.submit(Optional.empty(), new DeleteTopic("t", false));
         quorum.runLoops();
@@ -194,7 +194,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void repeatedRequestGetsItsAnswerAgainAndHasNoSecondEffect() {
+    void retryGetsTheSameResponseAndHasNoSecondEffect() {
         UUID id = new UUID(1, 1);
         var first = controller.submit(Optional.of(id), topic("t"));
         var beside = controller.submit(Optional.of(id), topic("t"));
@@ -207,7 +207,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void everyOperationIsRemembered() {
+    void retriedProducerIdAllocationAndDeletionGetTheSameResponse() {
         UUID ids = new UUID(1, 1);
         UUID delete = new UUID(1, 2);
         send(Optional.empty(), topic("t"));
@@ -225,7 +225,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void repeatedAdministrationHasOneEffectAndOneAnswer() {
+    void retriedAdminOperationsHaveOneEffectAndOneResponse() {
         send(Optional.empty(), topic("t"));
         quorum.settle();
         List<MetadataOperation<?>> operations =
@@ -266,7 +266,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void requestIdOfAnotherOperationIsRefused() {
+    void requestIdOfAnotherOperationIsRejected() {
         UUID id = new UUID(1, 1);
         send(Optional.of(id), topic("t"));
         quorum.settle();
@@ -277,7 +277,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void nextControllerKnowsWhatTheFirstOneAnswered() {
+    void storedResponsesSurviveAControllerFailover() {
         UUID id = new UUID(1, 1);
         var lost = controller.submit(Optional.of(id), topic("t"));
         quorum.runLoops();
@@ -293,7 +293,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void whatWaitsWhenLeadershipIsLostDefinitelyDidNotHappen() {
+    void queuedOperationsFailDefinitelyWhenLeadershipIsLost() {
         send(Optional.empty(), topic("in-flight"));
         quorum.runLoops();
         var waiting = controller.submit(Optional.empty(), topic("waiting"));
@@ -306,7 +306,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void otherVoterRefusesEverything() {
+    void standbyRejectsAllRequests() {
         ControllerLoop other = quorum.nodes.get(1).controller;
         var created = other.submit(Optional.empty(), topic("t"));
         var registered = other.register(registration(2));
@@ -318,7 +318,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void leaderThatLostAnAnswerBeginsAnewInTheSameTerm() {
+    void leaderReactivatesInTheSameTermAfterAnUnknownOutcome() {
         var lost = controller.submit(Optional.empty(), topic("lost"));
         quorum.runLoops();
         quorum.loseAnswers(SimulatedQuorum.Fate.COMMITTED);
@@ -333,7 +333,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void batchThatIsCommittedLateKeepsOutWhatWasDecidedWithoutIt() {
+    void lateCommitInvalidatesABatchDecidedWithoutIt() {
         UUID id = new UUID(1, 1);
         send(Optional.of(id), topic("t"));
         quorum.runLoops();
@@ -352,7 +352,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void controllerWhoseBatchHangsTellsNobodyThatItControls() {
+    void stalledControllerDoesNotConfirmItsLeadership() {
         send(Optional.empty(), topic("hangs"));
         quorum.runLoops();
         quorum.clock.advance(ControllerConfig.DEFAULT.commitStall());
@@ -366,7 +366,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void idleControllerWritesARecordOfNoEffectNowAndThen() {
+    void idleControllerWritesPeriodicNoOps() {
         int entries = quorum.log.size();
         for (int i = 0; i < 10; i++) {
             heartbeat();
@@ -376,7 +376,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void requestsAreForgottenAfterTheirTimeAndNotBefore() {
+    void storedResponsesExpireAfterTheirTtlAndNotBefore() {
         UUID id = new UUID(1, 1);
         send(Optional.of(id), topic("t"));
         quorum.settle();
@@ -406,7 +406,7 @@ class ControllerLoopTest {
     }
 
     @Test
-    void operationThatFitsInNoBatchIsRefused() {
+    void operationTooLargeForABatchIsRejected() {
         ControllerTenure tenure =
                 new ControllerTenure(
                         quorum.term, quorum.active().ports, ControllerConfig.DEFAULT, () -> {});

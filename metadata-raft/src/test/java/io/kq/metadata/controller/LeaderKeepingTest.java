@@ -69,7 +69,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void brokerThatStopsHandsOverInOneBatchAndLeadsOnWhatNobodyElseHas() {
+    void controlledShutdownMovesLeadershipInOneBatchExceptForSoleReplicas() {
         brokers.create("alone", 1, 1);
         brokers.create("t", 2, 1, 2);
         int entries = quorum.log.size();
@@ -95,7 +95,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void largeHandOverIsNotAnsweredBeforeItsLastPart() {
+    void largeControlledShutdownCompletesOnlyAfterItsLastBatch() {
         brokers.create("t", 10, 1, 2, 3);
         assertThat(brokers.heartbeat(1, true).mayShutDown()).isFalse();
         assertThat(brokers.partitions("t")).noneMatch(p -> p.leader() == 1);
@@ -103,7 +103,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void lastMemberThatStopsHandsOverAsSoonAsSomebodyIsInSync() {
+    void stoppingLastIsrMemberHandsOverOnceAFollowerIsInSync() {
         brokers.create("t", 1, 1, 2);
         brokers.crash(2);
         brokers.heartbeat(1, true);
@@ -116,7 +116,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void brokerThatRegistersAnewIsNotShuttingDown() {
+    void newRegistrationClearsShuttingDown() {
         brokers.heartbeat(1, true);
         brokers.controller().left(1, brokers.epoch(1));
         quorum.settle();
@@ -144,7 +144,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void largestLogLeadsOnceAllWhoRestartedUncleanlyAreBack() {
+    void largestLogLeadsOnceAllUncleanReplicasAreBack() {
         brokers.create("t", 1, 1, 2, 3);
         brokers.crash(3);
         brokers.crash(1);
@@ -169,7 +169,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void electionWaitsForWhoDoesNotSayWhereItsLogEnds() {
+    void electionWaitsForAReplicaThatHasNotReportedItsLog() {
         brokers.create("t", 1, 1, 2);
         brokers.crash(1);
         brokers.crash(2);
@@ -185,7 +185,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void emptyDiskDoesNotLeadWhileSomebodyElseMayHaveAnything() {
+    void emptyReplicaIsNotElectedWhileAnotherMayHaveRecords() {
         brokers.create("t", 1, 1, 2);
         brokers.crash(1);
         brokers.crash(2);
@@ -214,7 +214,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void brokerThatIsAboutToStopGetsNothingBack() {
+    void stoppingBrokerIsNotElectedAsPreferredLeader() {
         brokers.create("t", 1, 1, 2, 3);
         brokers.crash(1);
         brokers.restart(1, true);
@@ -266,7 +266,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void electionOfAllPartitionsTellsOnlyOfThoseThatNeededIt() {
+    void electionOfAllPartitionsReportsOnlyThoseThatNeededIt() {
         brokers.create("t", 10, 1, 2, 3);
         brokers.create("u", 10, 2, 1, 3);
         brokers.crash(1);
@@ -314,7 +314,7 @@ class LeaderKeepingTest {
     }
 
     @Test
-    void repeatedElectionIsNotHeldAgain() {
+    void retriedElectionDoesNotRunAgain() {
         brokers.create("t", 1, 1, 2, 3);
         brokers.crash(3);
         brokers.crash(2);

@@ -183,7 +183,7 @@ class PartitionLimitsTest {
     }
 
     @Test
-    void reassignmentCountsForWhatIsDecidedAfterItInTheSameBatch() {
+    void reassignmentCountsAgainstLaterOperationsOfItsBatch() {
         accept(onBroker("a", 9, 1));
         accept(onBroker("b", 1, 2));
         accept(onBroker("c", 1, 2));

@@ -66,7 +66,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void itsIsrProposalsWaitFromBeforeItsFollowersTimeOut() {
+    void isrProposalsOfAnUnreachableLeaderAreDeferredBeforeItsFollowersTimeOut() {
         blockInbound(2);
         cluster.run(2);
         assertThat(cluster.defersIsrProposalOf(1)).isFalse();
@@ -75,7 +75,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void theyWaitEvenIfTheyArriveBeforeTheTermBegins() {
+    void isrProposalsAreDeferredEvenIfTheyArriveBeforeTheTermBegins() {
         blockInbound(2);
         cluster.elect(1);
         runWithDeferredProposals(5);
@@ -91,7 +91,8 @@ class ReachabilityKeeperTest {
         "pause, false",
         "pause, true"
     })
-    void theyWaitWhileShortOverloadsDelayItsFencing(String overload, boolean newController) {
+    void isrProposalsAreDeferredWhileShortOverloadsDelayFencing(
+            String overload, boolean newController) {
         blockInbound(2);
         if (newController) {
             cluster.elect(0);
@@ -121,7 +122,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void theyDoNotWaitForTheEndOfALongOverload() {
+    void isrProposalsAreNotDeferredThroughALongOverload() {
         cluster.electionBackoff = 2;
         blockInbound(2);
         assertThat(cluster.run(7)).isEmpty();
@@ -129,7 +130,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void theyWaitWhileABackoffKeepsItFromResigningAsController() {
+    void isrProposalsAreDeferredWhileABackoffDelaysTheControllersResignation() {
         cluster.elect(2);
         cluster.run(2);
         blockInbound(2);
@@ -142,7 +143,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void theyWaitDuringALongGapInItsHeartbeats() {
+    void isrProposalsAreDeferredDuringALongHeartbeatGap() {
         cluster.electionBackoff = 4;
         cluster.frozen.add(2);
         cluster.run(2);
@@ -152,7 +153,7 @@ class ReachabilityKeeperTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2})
-    void theyWaitAtMostTenSessions(int node) {
+    void isrProposalsAreDeferredForAtMostTenSessionTimeouts(int node) {
         cluster.transfersFail = true;
         blockInbound(node);
         for (int second = 0; second < 31; second++) {
@@ -171,7 +172,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void aNewControllerDoesNotUnfenceItNotEvenTheNodeItself() {
+    void noNewControllerUnfencesAnUnreachableNodeNotEvenThatNode() {
         blockInbound(2);
         assertThat(cluster.run(10)).containsExactly("fenced 2");
         cluster.elect(1);
@@ -181,7 +182,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void aLinkThatWorksOnlyForMomentsDoesNotUnfenceIt() {
+    void aFlappingLinkDoesNotUnfenceAnUnreachableNode() {
         blockInbound(2);
         assertThat(cluster.run(10)).containsExactly("fenced 2");
         for (int round = 0; round < 20; round++) {
@@ -292,7 +293,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void aSlowlyElectedControllerDoesNotUnfenceIt() {
+    void aSlowlyElectedControllerDoesNotUnfenceAnUnreachableNode() {
         blockInbound(2);
         assertThat(cluster.run(10)).containsExactly("fenced 2");
 
@@ -357,7 +358,7 @@ class ReachabilityKeeperTest {
     }
 
     @Test
-    void sessionsAreExtendedWhileElectionsAre() {
+    void sessionTimeoutGrowsWithTheElectionBackoff() {
         cluster.electionBackoff = 8;
         cluster.heartbeatSteps = 80;
         assertThat(cluster.run(120)).isEmpty();

@@ -24,7 +24,7 @@ class RequestMemoryTest {
     }
 
     @Test
-    void largeRepliesMakeTheOldestDueBeforeTheirTime() {
+    void sizeLimitExpiresTheOldestResponsesEarly() {
         RequestMemory memory =
                 new RequestMemory(100, 1_000, replies(6, RequestMemory.REPLY_BYTES_MAX / 4), 0);
         assertThat(memory.due(1, 10)).isEqualTo(ids(0, 2));
@@ -33,7 +33,7 @@ class RequestMemoryTest {
     }
 
     @Test
-    void oldOnesAreDueAndYoungOnesAreNot() {
+    void onlyResponsesPastTheirTtlExpire() {
         RequestMemory memory = new RequestMemory(100, 1_000, replies(3, 1), 10);
         memory.add(new UUID(0, 3), new RequestResult(new byte[1], 0), 50);
         assertThat(memory.due(109, 10)).isEmpty();
@@ -45,13 +45,13 @@ class RequestMemoryTest {
     }
 
     @Test
-    void tooManyMakeTheOldestDueBeforeTheirTime() {
+    void countLimitExpiresTheOldestResponsesEarly() {
         RequestMemory memory = new RequestMemory(100, 5, replies(8, 1), 0);
         assertThat(memory.due(1, 10)).isEqualTo(ids(0, 3));
     }
 
     @Test
-    void onesAtATimeAreLimited() {
+    void expiriesPerCallAreLimited() {
         RequestMemory memory = new RequestMemory(100, 1_000, replies(8, 1), 0);
         assertThat(memory.due(500, 5)).isEqualTo(ids(0, 5));
     }

@@ -39,7 +39,7 @@ class StarvedControllerTest {
     }
 
     @Test
-    void pausesDoNotPassForHeartbeats() {
+    void controllerPausesDoNotCountAsHeartbeats() {
         breakStream();
         pause();
         pause();
@@ -53,7 +53,7 @@ class StarvedControllerTest {
     }
 
     @Test
-    void lateRefusalCounts() {
+    void connectionRefusedAfterTheProbeTimeoutFencesTheBroker() {
         CompletableFuture<Answer> dial = new CompletableFuture<>();
         quorum.slowProbes.put(1, dial);
         breakStream();
