@@ -13,29 +13,29 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 
-/** Where replicas of new partitions go: placed, or checked as somebody gave them. Pure. */
+/** Chooses the replicas of new partitions, and validates manual replica assignments. Pure. */
 final class Assignments {
 
-    /** Of one partition: its state travels in one record and is looked through often. */
+    /** Limited because a partition's state is written as one record and is scanned often. */
     private static final int REPLICATION_FACTOR_MAX = 100;
 
     private Assignments() {}
 
-    /** The partitions to place. */
+    /** How many partitions to place, and with what replication settings. */
     record Shape(int partitionCount, int replicationFactor, int minIsr) {}
 
     /**
-     * Places partitions on active brokers that have capacity; where the active ones are too few but
-     * enough to commit, others are taken too and catch up later, so that topics can be made while a
-     * broker restarts.
+     * Places partitions on active brokers that have capacity. If there are fewer active brokers
+     * than the replication factor, but enough for the min ISR, inactive ones are used too and catch
+     * up later. Topics can thus be created while a broker restarts.
      *
-     * @param ofTopic what the topic has already
-     * @param loads not changed
+     * @param topicLoads the replicas that the topic already has
+     * @param loads the replicas of the whole cluster, which this method does not modify
      * @throws RejectedException INVALID_REPLICATION_FACTOR, INSUFFICIENT_BROKERS, LIMIT_EXCEEDED
      */
     static List<List<Integer>> place(
             MetadataImage image,
-            BrokerLoads ofTopic,
+            BrokerLoads topicLoads,
             BrokerLoads loads,
             Shape shape,
             PartitionLimits limits) {
@@ -43,9 +43,9 @@ final class Assignments {
         List<BrokerImage> hosts = image.replicaHosts();
         checkReplicationFactor(replicationFactor, hosts.size(), image);
         List<BrokerImage> active = new ArrayList<>();
-        List<BrokerImage> spare = new ArrayList<>();
+        List<BrokerImage> inactive = new ArrayList<>();
         for (BrokerImage broker : hosts) {
-            (image.isActive(broker.id()) ? active : spare).add(broker);
+            (image.isActive(broker.id()) ? active : inactive).add(broker);
         }
         if (active.size() < Math.min(replicationFactor, Math.max(1, shape.minIsr()))) {
             throw new RejectedException(
@@ -59,31 +59,32 @@ final class Assignments {
                             + " registered broker(s) are up and not drained.");
         }
         limits.checkCluster(shape.partitionCount(), replicationFactor, loads, image);
-        // A broker that is down or drained never stands in for an active one that is full.
-        int onActive = Math.min(replicationFactor, active.size());
+        // An inactive broker never substitutes for an active one that is full.
+        int replicasOnActive = Math.min(replicationFactor, active.size());
         BrokerLoads placed = loads.copy();
-        Candidates first = new Candidates(active, placed, limits);
-        Candidates second = new Candidates(spare, placed, limits);
-        if (!first.canHost(shape.partitionCount(), onActive)) {
-            throw first.noCapacity(shape, loads);
+        Candidates activeCandidates = new Candidates(active, placed, limits);
+        Candidates inactiveCandidates = new Candidates(inactive, placed, limits);
+        if (!activeCandidates.canHost(shape.partitionCount(), replicasOnActive)) {
+            throw activeCandidates.noCapacity(shape, loads);
         }
         TopicPlacer placer =
                 new TopicPlacer(
                         active,
-                        spare,
-                        ofTopic,
+                        inactive,
+                        topicLoads,
                         placed,
                         replicationFactor,
                         id -> limits.freeReplicas(id, placed) > 0);
         return placer.place(
                 shape.partitionCount(),
                 left -> {
-                    if (placer.activeWithRoom() < onActive) {
-                        throw first.noCapacity(shape, loads);
+                    if (placer.activeWithRoom() < replicasOnActive) {
+                        throw activeCandidates.noCapacity(shape, loads);
                     }
-                    if (onActive < replicationFactor
-                            && !second.canHost(left, replicationFactor - onActive)) {
-                        throw second.noCapacity(shape, loads);
+                    if (replicasOnActive < replicationFactor
+                            && !inactiveCandidates.canHost(
+                                    left, replicationFactor - replicasOnActive)) {
+                        throw inactiveCandidates.noCapacity(shape, loads);
                     }
                 });
     }
@@ -96,7 +97,10 @@ final class Assignments {
             return limits.freeReplicas(broker.id(), loads);
         }
 
-        /** A broker hosts at most one replica of each partition. */
+        /**
+         * Whether these brokers have room, given that each hosts at most one replica of a
+         * partition.
+         */
         boolean canHost(int partitionCount, int replicasEach) {
             long free = 0;
             for (BrokerImage broker : brokers) {
@@ -105,15 +109,15 @@ final class Assignments {
             return free >= (long) partitionCount * replicasEach;
         }
 
-        RejectedException noCapacity(Shape shape, BrokerLoads present) {
+        RejectedException noCapacity(Shape shape, BrokerLoads currentLoads) {
             BrokerImage fullest = Collections.min(brokers, Comparator.comparingInt(this::free));
             return limits.noCapacity(
-                    shape.partitionCount(), shape.replicationFactor(), fullest.id(), present);
+                    shape.partitionCount(), shape.replicationFactor(), fullest.id(), currentLoads);
         }
     }
 
     /**
-     * Checks that the brokers can hold the given partitions besides {@code loads}.
+     * Checks that the brokers can host the assigned replicas in addition to {@code loads}.
      *
      * @throws RejectedException LIMIT_EXCEEDED
      */
@@ -130,10 +134,10 @@ final class Assignments {
     }
 
     /**
-     * Checks what somebody gave.
+     * Validates a manual replica assignment.
      *
-     * @param firstPartition number of the first of them, for messages
-     * @throws RejectedException INVALID_REPLICA_ASSIGNMENT, INSUFFICIENT_BROKERS
+     * @param firstPartition the index of the first assigned partition, for error messages
+     * @throws RejectedException INVALID_REPLICA_ASSIGNMENT
      */
     static void check(
             List<List<Integer>> assignments,
@@ -145,7 +149,7 @@ final class Assignments {
             List<Integer> replicas = assignments.get(i);
             checkReplicas("partition " + partition, replicas, image);
             if (replicas.size() != replicationFactor) {
-                throw bad(
+                throw invalidAssignment(
                         "partition " + partition,
                         "has "
                                 + replicas.size()
@@ -153,27 +157,27 @@ final class Assignments {
                                 + replicationFactor);
             }
             if (replicas.stream().noneMatch(image::isUp)) {
-                throw bad(
+                throw invalidAssignment(
                         "partition " + partition, "has only brokers that are not up: " + replicas);
             }
         }
     }
 
     /**
-     * Checks the brokers of one partition.
+     * Validates the replica list of one partition.
      *
      * @throws RejectedException INVALID_REPLICA_ASSIGNMENT
      */
     static void checkReplicas(String partition, List<Integer> replicas, MetadataImage image) {
         if (replicas.isEmpty()) {
-            throw bad(partition, "has no broker");
+            throw invalidAssignment(partition, "has no broker");
         }
         if (new HashSet<>(replicas).size() != replicas.size()) {
-            throw bad(partition, "names a broker twice: " + replicas);
+            throw invalidAssignment(partition, "names a broker twice: " + replicas);
         }
         for (Integer id : replicas) {
             if (image.broker(id).isEmpty()) {
-                throw bad(
+                throw invalidAssignment(
                         partition,
                         "names broker "
                                 + id
@@ -181,7 +185,7 @@ final class Assignments {
                                 + hostIds(image));
             }
             if (image.isControllerOnly(id)) {
-                throw bad(
+                throw invalidAssignment(
                         partition,
                         "names node "
                                 + id
@@ -196,7 +200,10 @@ final class Assignments {
         return image.replicaHosts().stream().map(BrokerImage::id).toList();
     }
 
-    /** Brokers that are not active do not join the first ISR, unless no other is up. */
+    /**
+     * Returns a new partition's state. Its ISR is the active replicas or, if there are none, the
+     * first replica that is up.
+     */
     static PartitionState firstState(List<Integer> replicas, MetadataImage image) {
         List<Integer> isr = replicas.stream().filter(image::isActive).toList();
         if (isr.isEmpty()) {
@@ -230,7 +237,7 @@ final class Assignments {
         }
     }
 
-    private static RejectedException bad(String partition, String problem) {
+    private static RejectedException invalidAssignment(String partition, String problem) {
         return new RejectedException(
                 ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                 "The assignment of " + partition + " " + problem + ".");

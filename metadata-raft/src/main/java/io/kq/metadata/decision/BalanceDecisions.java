@@ -111,7 +111,8 @@ public final class BalanceDecisions {
     }
 
     /**
-     * Once pinned, a move is no longer the balancer's: nothing would throttle it or time it out.
+     * Reverts the topic's moves. A pinned partition's move would no longer belong to the balancer,
+     * so nothing would throttle it or time it out.
      */
     private static List<MetadataRecord> revertMoves(UUID topicId, MetadataImage image) {
         BalancerRun run = image.balancer().run();

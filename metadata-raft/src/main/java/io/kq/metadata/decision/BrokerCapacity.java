@@ -6,9 +6,9 @@ import io.kq.runtime.heap.MemoryPlan;
 /**
  * How many partitions one node can hold.
  *
- * @param replicasMax partition replicas that it hosts: {@code max.broker.partitions}
- * @param partitionsMax partitions of the whole cluster, whose metadata every node keeps in memory:
- *     {@code max.partitions}
+ * @param replicasMax the limit on the replicas that it hosts, {@code max.broker.partitions}
+ * @param partitionsMax the limit on the partitions of the whole cluster, {@code max.partitions},
+ *     because every node keeps their metadata in memory
  */
 public record BrokerCapacity(int replicasMax, int partitionsMax) {
 

@@ -32,18 +32,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registration, fencing and unfencing of brokers, with the leaderships that move by it, and blocks
- * of producer ids. Pure.
+ * Decides broker registration, fencing, unfencing, controlled shutdown and demotion, with the
+ * leader and ISR changes that follow. It also allocates blocks of producer ids. Pure.
+ *
+ * <p>A transition that changes more partitions than fit in one batch returns an unfinished {@link
+ * Decision}, and the controller calls it again on the next image.
  */
 public final class BrokerDecisions {
 
-    /** Ids given to a broker at a time: as many as Kafka's controller gives. */
+    /** The same block size as Kafka's controller uses. */
     static final int PRODUCER_IDS_PER_BLOCK = 1_000;
 
-    /** No older incarnation was found gone. */
+    /** The {@code replacedEpoch} of a registration that replaces no earlier incarnation. */
     public static final long NONE_GONE = -1;
 
-    /** Partitions that one batch may change: its size is bounded, and so is an entry of the log. */
+    /** The most partitions that one batch may change, because a Raft entry has a size limit. */
     private final int partitionsPerBatchMax;
 
     private final LeaderElectionPolicy elections;
@@ -54,36 +57,38 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Registers an incarnation with a new broker epoch; the same incarnation again keeps what it
-     * has. A new incarnation starts fenced.
+     * Registers an incarnation of a broker, which starts fenced, and returns its new broker epoch.
+     * An incarnation that is already registered keeps its epoch. After an unclean restart the
+     * broker first leaves its ISRs and ELRs, because it may have lost committed records (rule 23).
      *
-     * @param goneEpoch broker epoch of the incarnation that was found to be gone
+     * @param replacedEpoch the broker epoch of the previous incarnation, which the caller has found
+     *     to be gone
      */
     public Decision<Long> register(
-            Registration registration, long goneEpoch, MetadataImage image, Turn turn) {
-        BrokerImage known = image.brokers().get(registration.brokerId());
+            Registration registration, long replacedEpoch, MetadataImage image, Turn turn) {
+        BrokerImage registered = image.brokers().get(registration.brokerId());
         long brokerEpoch = turn.batchSequence();
-        if (known != null) {
-            if (known.incarnationId().equals(registration.incarnationId())) {
-                return Decision.nothing(known.brokerEpoch());
+        if (registered != null) {
+            if (registered.incarnationId().equals(registration.incarnationId())) {
+                return Decision.nothing(registered.brokerEpoch());
             }
-            if (known.brokerEpoch() != goneEpoch || !known.fenced()) {
+            if (registered.brokerEpoch() != replacedEpoch || !registered.fenced()) {
                 throw new RejectedException(
                         ErrorCode.NOT_READY,
-                        "another process has since registered as broker " + known.id());
+                        "another process has since registered as broker " + registered.id());
             }
-            brokerEpoch = Math.max(brokerEpoch, known.brokerEpoch() + 1);
+            brokerEpoch = Math.max(brokerEpoch, registered.brokerEpoch() + 1);
         }
         if (registration.controllerOnly()) {
             ControllerRole.checkRegistration(registration.brokerId(), image);
         }
         boolean clean =
                 registration.cleanShutdown()
-                        && !lostDirectory(known, registration)
-                        && !wentBackInTime(known, registration);
+                        && !lostDirectory(registered, registration)
+                        && !hasRolledBackVolumes(registered, registration);
         List<MetadataRecord> records = new ArrayList<>();
         if (!clean) {
-            boolean all =
+            boolean finished =
                     changePartitions(
                             image.partitionsOn(registration.brokerId()).stream(),
                             records,
@@ -92,7 +97,7 @@ public final class BrokerDecisions {
                                             partition,
                                             registration.brokerId(),
                                             BrokerStates.of(image)));
-            if (!all) {
+            if (!finished) {
                 return new Decision<>(records, brokerEpoch, false);
             }
         }
@@ -110,29 +115,37 @@ public final class BrokerDecisions {
                         registration.version(),
                         turn.nowMillis(),
                         registration.controllerOnly()));
-        if (!registration.controllerOnly() && (known == null || known.controllerOnly())) {
+        if (!registration.controllerOnly() && (registered == null || registered.controllerOnly())) {
             records.addAll(InternalTopics.grown(registration.brokerId(), image));
         }
         return Decision.of(records, brokerEpoch);
     }
 
-    /** Whether its volumes were last closed by another incarnation than the last registered one. */
-    private static boolean wentBackInTime(@Nullable BrokerImage known, Registration registration) {
-        return known != null
-                && registration.previousBrokerEpoch().orElse(known.brokerEpoch())
-                        != known.brokerEpoch();
-    }
-
-    /** Whether a directory that the broker had is not there any more, and its replicas with it. */
-    private static boolean lostDirectory(@Nullable BrokerImage known, Registration registration) {
-        return known != null && !registration.directoryIds().containsAll(known.directoryIds());
+    /**
+     * Whether the broker's volumes were last closed by an incarnation other than the last
+     * registered one, as when they are restored from an older copy.
+     */
+    private static boolean hasRolledBackVolumes(
+            @Nullable BrokerImage registered, Registration registration) {
+        return registered != null
+                && registration.previousBrokerEpoch().orElse(registered.brokerEpoch())
+                        != registered.brokerEpoch();
     }
 
     /**
-     * Fences an incarnation and moves its leaderships, in one batch if that can hold them. The
-     * record that fences is in the last one, so that no fenced broker ever leads.
+     * Whether one of the broker's previous data directories is missing, and its replicas with it.
+     */
+    private static boolean lostDirectory(
+            @Nullable BrokerImage registered, Registration registration) {
+        return registered != null
+                && !registration.directoryIds().containsAll(registered.directoryIds());
+    }
+
+    /**
+     * Fences an incarnation and moves its leaderships. If that takes several batches, the fencing
+     * record is in the last one, so that a fenced broker never leads (invariant M3).
      *
-     * @return whether it was fenced by this; false: it already was, or is another incarnation
+     * @return false if it was already fenced, or is no longer the registered incarnation
      */
     public Decision<Boolean> fence(int brokerId, long brokerEpoch, MetadataImage image, Turn turn) {
         BrokerImage broker = image.brokers().get(brokerId);
@@ -140,7 +153,7 @@ public final class BrokerDecisions {
             return Decision.nothing(false);
         }
         List<MetadataRecord> records = new ArrayList<>();
-        boolean all =
+        boolean finished =
                 changePartitions(
                         image.partitionsOn(brokerId).stream(),
                         records,
@@ -150,7 +163,7 @@ public final class BrokerDecisions {
                                         brokerId,
                                         topic.minIsr(partition),
                                         BrokerStates.of(image)));
-        if (!all) {
+        if (!finished) {
             return new Decision<>(records, true, false);
         }
         records.add(new BrokerFenced(brokerId, brokerEpoch, turn.nowMillis()));
@@ -158,12 +171,12 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Marks an incarnation as about to stop, moves its leaderships and takes it out of ISRs that
-     * have other members (rule 30), in one batch if that can hold it all. The mark is in the first
-     * one, so that nothing is given to it meanwhile. It stays where it {@linkplain #awaitsDemoted
-     * awaits a demoted replica}.
+     * Starts a controlled shutdown (rule 30): marks the incarnation as shutting down, moves its
+     * leaderships, and removes it from the ISRs that have other members. If that takes several
+     * batches, the mark is in the first one, so that the broker gets nothing new meanwhile. It
+     * stays in an ISR that {@linkplain #awaitsDemoted waits for a demoted replica}.
      *
-     * @return whether it is marked; false: another incarnation took its place
+     * @return false if it is no longer the registered incarnation
      */
     public Decision<Boolean> shutDown(
             int brokerId, long brokerEpoch, MetadataImage image, Turn turn) {
@@ -175,17 +188,18 @@ public final class BrokerDecisions {
         if (!broker.shuttingDown()) {
             records.add(new BrokerShuttingDown(brokerId, brokerEpoch, turn.nowMillis()));
         }
-        boolean all =
+        boolean finished =
                 changePartitions(
                         image.partitionsOn(brokerId).stream(),
                         records,
-                        (topic, partition) -> handedOver(topic, partition, brokerId, image));
-        return new Decision<>(records, true, all);
+                        (topic, partition) -> stateForShutdown(topic, partition, brokerId, image));
+        return new Decision<>(records, true, finished);
     }
 
     /**
-     * Demotes an incarnation, or takes from a demoted one what it is no longer needed for. At most
-     * a third of the nodes of one role are demoted: more slow disks than that are an overload.
+     * Demotes an incarnation or, if it is already demoted, removes it from the partitions that no
+     * longer need it. At most a third of the nodes of one role are demoted, because more slow disks
+     * than that indicate an overload.
      *
      * @return whether it is demoted afterwards
      */
@@ -200,14 +214,14 @@ public final class BrokerDecisions {
         if (!broker.demoted()) {
             records.add(new BrokerDemotionChanged(brokerId, brokerEpoch, true));
         }
-        boolean all =
+        boolean finished =
                 changePartitions(
                         image.partitionsOn(brokerId).stream(),
                         records,
                         (topic, partition) ->
                                 Demotion.apply(
                                         brokerId, partition, topic.minIsr(partition), image));
-        return new Decision<>(records, true, all);
+        return new Decision<>(records, true, finished);
     }
 
     private static boolean mayDemote(BrokerImage broker, MetadataImage image) {
@@ -221,7 +235,10 @@ public final class BrokerDecisions {
                 && demoted < Math.max(1, sameRole.size() / 3);
     }
 
-    /** Ends a demotion, with the same reply. The leaders then add the broker to their ISRs. */
+    /**
+     * Ends a demotion, and returns whether the broker is demoted afterwards. The leaders then add
+     * it to their ISRs again.
+     */
     public Decision<Boolean> reinstate(int brokerId, long brokerEpoch, MetadataImage image) {
         BrokerImage broker = image.brokers().get(brokerId);
         return broker != null && broker.brokerEpoch() == brokerEpoch && broker.demoted()
@@ -230,13 +247,21 @@ public final class BrokerDecisions {
                 : Decision.nothing(Demotion.isDemoted(brokerId, image));
     }
 
-    /** Whether the broker leads or holds up nothing that others could do without it. */
+    /**
+     * Whether a controlled shutdown has no leadership or ISR membership left to take from the
+     * broker.
+     */
     public boolean hasHandedOver(int brokerId, MetadataImage image) {
         return image.partitionsOn(brokerId).stream()
-                .allMatch(ref -> handedOver(ref.topic(), ref.state(), brokerId, image).isEmpty());
+                .allMatch(
+                        ref ->
+                                stateForShutdown(ref.topic(), ref.state(), brokerId, image)
+                                        .isEmpty());
     }
 
-    /** Whether some partition takes writes only with the broker, until a demoted one is in sync. */
+    /**
+     * Whether some partition needs the broker to accept writes until a demoted replica is in sync.
+     */
     public boolean awaitsDemoted(int brokerId, MetadataImage image) {
         return image.partitionsOn(brokerId).stream()
                 .anyMatch(
@@ -248,25 +273,28 @@ public final class BrokerDecisions {
                                         image));
     }
 
-    /** How many partitions take writes now, and would not if the broker left their ISRs. */
+    /**
+     * Counts the partitions that accept writes now, but would fall below min ISR without the
+     * broker.
+     */
     int readOnlyWithout(int brokerId, MetadataImage image) {
         int count = 0;
         for (PartitionRef ref : image.partitionsOn(brokerId)) {
             TopicImage topic = ref.topic();
             PartitionImage partition = ref.state();
-            int needed = topic.minIsr(partition);
-            boolean stops =
+            int minIsrSize = topic.minIsr(partition);
+            boolean losesWrites =
                     partition.hasLeader()
-                            && partition.isr().size() >= needed
+                            && partition.isr().size() >= minIsrSize
                             && afterLeaving(topic, partition, brokerId, image)
-                                    .filter(next -> next.isr().size() < needed)
+                                    .filter(next -> next.isr().size() < minIsrSize)
                                     .isPresent();
-            count += stops ? 1 : 0;
+            count += losesWrites ? 1 : 0;
         }
         return count;
     }
 
-    private Optional<PartitionImage> handedOver(
+    private Optional<PartitionImage> stateForShutdown(
             TopicImage topic, PartitionImage partition, int brokerId, MetadataImage image) {
         return Demotion.awaitsRejoin(brokerId, partition, topic.minIsr(partition), image)
                 ? elections.withoutLeavingLeader(partition, brokerId, BrokerStates.of(image))
@@ -282,9 +310,9 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Unfences an incarnation and gives it the leaderships that wait for it.
+     * Unfences an incarnation, and elects leaders for its partitions that have none.
      *
-     * @return whether it is unfenced; false: another incarnation took its place
+     * @return false if it is no longer the registered incarnation
      */
     public Decision<Boolean> unfence(
             int brokerId, long brokerEpoch, MetadataImage image, Turn turn) {
@@ -297,31 +325,31 @@ public final class BrokerDecisions {
             records.add(new BrokerUnfenced(brokerId, brokerEpoch, turn.nowMillis()));
         }
         BrokerStates brokers = BrokerStates.of(image).with(brokerId, !broker.shuttingDown());
-        boolean all =
+        boolean finished =
                 changePartitions(
                         image.displacedPartitions()
                                 .filter(ref -> ref.state().replicas().contains(brokerId)),
                         records,
                         (topic, partition) -> elections.withLeader(partition, brokers));
-        return new Decision<>(records, true, all);
+        return new Decision<>(records, true, finished);
     }
 
     /**
-     * Leaders for partitions that have none although a candidate is up: what a controller leaves
-     * behind that lost its leadership between two parts of a large transition.
+     * Elects leaders for partitions that have none although a candidate is up. A controller leaves
+     * such partitions behind if it loses its leadership between two batches of a large transition.
      */
     public Decision<Boolean> electMissingLeaders(MetadataImage image) {
         List<MetadataRecord> records = new ArrayList<>();
-        boolean all =
+        boolean finished =
                 changePartitions(
                         image.displacedPartitions(),
                         records,
                         (topic, partition) ->
                                 elections.withLeader(partition, BrokerStates.of(image)));
-        return new Decision<>(records, true, all);
+        return new Decision<>(records, true, finished);
     }
 
-    /** What an operator's election is decided by. */
+    /** Returns the decider for an election that an operator requested. */
     public LeaderElection electionOf(ElectLeaders operation) {
         return new LeaderElection(operation, elections, partitionsPerBatchMax);
     }
@@ -349,7 +377,8 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Adds the changes that {@code change} makes; false: there are more than one batch may have.
+     * Adds a record for each partition that {@code change} modifies. Returns false if the batch
+     * limit is reached before all are done.
      */
     private boolean changePartitions(
             Stream<PartitionRef> candidates,

@@ -26,12 +26,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The cluster's birth and its housekeeping. Pure. */
+/**
+ * Decides cluster-wide changes: bootstrap, the recorded voters and shard leaders, upgrades of
+ * {@code metadata.version}, and housekeeping. Pure.
+ */
 public final class ClusterDecisions {
 
     private ClusterDecisions() {}
 
-    /** The first records of a cluster. */
+    /** Returns the bootstrap records, or none if the cluster already exists. */
     public static Decision<Boolean> create(
             String clusterId,
             int coordinationShardCount,
@@ -53,12 +56,12 @@ public final class ClusterDecisions {
                 true);
     }
 
-    /** The voters that Raft has committed, unless that is what stands there. */
+    /** Records the voter set that Raft has committed, unless the image already has it. */
     public static Decision<Long> writeVoters(WriteVoters operation, MetadataImage image) {
-        VoterSet known = image.voters();
-        VoterSet next = new VoterSet(known.version() + 1, operation.voters());
-        if (next.voters().equals(known.voters())) {
-            return Decision.nothing(known.version());
+        VoterSet recorded = image.voters();
+        VoterSet next = new VoterSet(recorded.version() + 1, operation.voters());
+        if (next.voters().equals(recorded.voters())) {
+            return Decision.nothing(recorded.version());
         }
         List<MetadataRecord> records = new ArrayList<>(List.of(new VotersChanged(next)));
         if (image.coordination().founders().isEmpty()) {
@@ -67,23 +70,24 @@ public final class ClusterDecisions {
         return Decision.of(records, next.version());
     }
 
-    /** Who leads the shards, as far as that is news. */
+    /** Records the leaders of coordination shards, where the report is newer than the image. */
     public static Decision<Boolean> writeCoordinators(
             WriteCoordinators operation, MetadataImage image) {
         List<MetadataRecord> records = new ArrayList<>();
         operation
                 .coordinators()
                 .forEach(
-                        (shard, seen) -> {
-                            if (image.coordination().isNews(shard, seen)) {
+                        (shard, reported) -> {
+                            if (image.coordination().isNews(shard, reported)) {
                                 records.add(
-                                        new CoordinatorChanged(shard, seen.nodeId(), seen.term()));
+                                        new CoordinatorChanged(
+                                                shard, reported.nodeId(), reported.term()));
                             }
                         });
         return records.isEmpty() ? Decision.nothing(false) : Decision.of(records, true);
     }
 
-    /** Raises the metadata's version to what all brokers can read. */
+    /** Raises {@code metadata.version} to the highest level that all brokers support. */
     public static Decision<Integer> upgrade(Map<Integer, Reader> readers, MetadataImage image) {
         int next = upgraded(readers, image);
         return next == image.cluster().metadataVersion()
@@ -92,14 +96,14 @@ public final class ClusterDecisions {
     }
 
     /**
-     * The highest version of the metadata that all brokers can read, those that are down too; the
-     * present one if that is no lower: it never falls.
+     * Returns the highest {@code metadata.version} that all registered brokers support, including
+     * those that are down. It is never below the current level.
      *
-     * @throws RejectedException UPGRADE_BLOCKED: one of them does not say, or is another process by
-     *     now, which may be of another version; or logs of an older version are yet to be compared
+     * @throws RejectedException UPGRADE_BLOCKED if a broker has not reported, or has restarted
+     *     since and may run another version, or if logs of an older version have yet to be compared
      */
     public static int upgraded(Map<Integer, Reader> readers, MetadataImage image) {
-        int readable = FeatureLevel.METADATA_LATEST;
+        int supported = FeatureLevel.METADATA_LATEST;
         for (BrokerImage broker : image.allBrokers()) {
             Reader reader = readers.get(broker.id());
             if (reader == null || !reader.incarnationId().equals(broker.incarnationId())) {
@@ -110,18 +114,19 @@ public final class ClusterDecisions {
                                 + " has not reported its supported metadata versions: it is down,"
                                 + " or has just started");
             }
-            readable = Math.min(readable, reader.versionMax());
+            supported = Math.min(supported, reader.versionMax());
         }
-        int present = image.cluster().metadataVersion();
-        if (present < FeatureLevel.METADATA_0_3 && readable >= FeatureLevel.METADATA_0_3) {
+        int currentLevel = image.cluster().metadataVersion();
+        if (currentLevel < FeatureLevel.METADATA_0_3 && supported >= FeatureLevel.METADATA_0_3) {
             image.topics().values().forEach(ClusterDecisions::requireLogsCompared);
         }
-        return Math.max(readable, present);
+        return Math.max(supported, currentLevel);
     }
 
     /**
-     * From level 7 on a comparison relies on marks, which a log that crashed under an older version
-     * lacks until it has had a leader again.
+     * Blocks the upgrade while a partition waits for a log comparison. From level 7 on, a
+     * comparison relies on history marks, which a log that crashed under an older version lacks
+     * until it has had a leader again.
      */
     private static void requireLogsCompared(TopicImage topic) {
         for (int i = 0; i < topic.partitions().size(); i++) {
@@ -138,7 +143,8 @@ public final class ClusterDecisions {
     }
 
     /**
-     * Nothing is written that a node of the cluster could not read.
+     * Checks that the cluster's {@code metadata.version} allows the records, so that every node can
+     * read them.
      *
      * @throws RejectedException UPGRADE_NEEDED
      */

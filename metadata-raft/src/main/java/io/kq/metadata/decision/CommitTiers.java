@@ -6,14 +6,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The commits of one broker. The reply has an entry for each: why it was rejected, or empty.
+ * Commits one broker's changes to tiered storage. The response has an entry for each commit: its
+ * error, or empty if it was accepted.
  *
- * <p>Rejections of one: FENCED_LEADER_EPOCH, PARTITION_NOT_FOUND, FAILED_PRECONDITION.
+ * <p>Errors of a commit: FENCED_LEADER_EPOCH, PARTITION_NOT_FOUND, FAILED_PRECONDITION.
  */
 public record CommitTiers(int brokerId, List<TierCommit> commits)
         implements MetadataOperation<List<Optional<RejectedException>>> {
 
-    /** Of one operation: its records fit into one batch. */
+    /** The limit per operation, so that its records fit in one batch. */
     public static final int COMMITS_MAX = 1_000;
 
     public CommitTiers {

@@ -24,10 +24,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Changes of configs of topics and brokers: what is not named stays as it is. Pure. */
+/**
+ * Decides incremental changes of topic and broker configs: a config that the operation does not
+ * name keeps its value. Pure.
+ */
 public final class ConfigDecisions {
 
-    /** So many partition changes fit a batch with room to spare. */
+    /** This many partition changes fit in a batch with room to spare. */
     static final int PARTITIONS_PER_BATCH_MAX = 4_000;
 
     /** Topic configs may always take this much heap, so that a full cluster can set retention. */
@@ -47,10 +50,11 @@ public final class ConfigDecisions {
     }
 
     /**
-     * Checks all of it, then changes what is different. A smaller {@code min.insync.replicas} takes
-     * its eligible leader replicas with it (rule 21).
+     * Validates the whole change, and writes the configs that differ. Lowering {@code
+     * min.insync.replicas} also clears the ELR of each partition whose ISR now meets it, because
+     * those replicas will miss later commits (rule 21).
      *
-     * @param heap what the stores of the controller's node share
+     * @param heap the heap budget that the stores on the controller's node share
      * @return the topic's id
      */
     public static Decision<UUID> alter(
@@ -64,8 +68,9 @@ public final class ConfigDecisions {
                 .forEach(
                         (key, value) -> {
                             value.ifPresent(set -> ConfigLevels.requireForTopic(key, set, image));
-                            Optional<String> now = Optional.ofNullable(topic.configs().get(key));
-                            if (!now.equals(value)) {
+                            Optional<String> currentValue =
+                                    Optional.ofNullable(topic.configs().get(key));
+                            if (!currentValue.equals(value)) {
                                 records.add(new TopicConfigChanged(topic.id(), key, value));
                             }
                         });
@@ -92,7 +97,10 @@ public final class ConfigDecisions {
         return Decision.of(records, topic.id());
     }
 
-    /** Only for further configs: {@link LongConfigValues} bounds the growth of a value. */
+    /**
+     * Checks the heap for added configs only. {@link LongConfigValues} limits the growth of a
+     * value.
+     */
     private static void checkHeap(long beforeBytes, long afterBytes, StoreHeap heap) {
         long freeBytes = Math.max(0, heap.forPartitions().freeBytes().getAsLong());
         if (afterBytes > GUARANTEED_CONFIG_BYTES && afterBytes - beforeBytes > freeBytes) {
@@ -110,7 +118,7 @@ public final class ConfigDecisions {
     }
 
     /**
-     * Changes what is different.
+     * Writes the broker configs that differ.
      *
      * @return the broker's id
      */
@@ -135,10 +143,13 @@ public final class ConfigDecisions {
         }
         return records.isEmpty() || operation.validateOnly()
                 ? Decision.nothing(id)
-                : withEligibleForgotten(records, id, image);
+                : withElrChanges(records, id, image);
     }
 
-    /** Kafka's AlterConfigs deletes every setting that it does not name. */
+    /**
+     * Rejects the removal of the backup setting, which is easily an accident: Kafka's AlterConfigs
+     * deletes every setting that it does not name.
+     */
     private static void protectBackup(Map<String, Optional<String>> changes, MetadataImage image) {
         Optional<String> change = changes.get(TierMode.BACKUP_SETTING);
         if (change != null && change.isEmpty() && image.brokerConfigs().backsUp()) {
@@ -163,7 +174,7 @@ public final class ConfigDecisions {
                         : Optional.of(Integer.toString(value));
         int id = BrokerConfigChanged.CONTROLLER_STATIC;
         return needsStaticMinIsr(value, image)
-                ? withEligibleForgotten(
+                ? withElrChanges(
                         List.of(new BrokerConfigChanged(id, MinIsr.KEY, text)), true, image)
                 : Decision.nothing(false);
     }
@@ -179,11 +190,10 @@ public final class ConfigDecisions {
     }
 
     /**
-     * Adds what a smaller default minimum does to eligible leader replicas. If that exceeds a
-     * batch, the partitions change first: under the old minimum, fewer eligible replicas are safe
-     * too.
+     * Adds the ELR changes that a lower default min ISR requires. If they exceed one batch, the
+     * partitions change first, because a smaller ELR is also safe under the old minimum.
      */
-    private static <R> Decision<R> withEligibleForgotten(
+    private static <R> Decision<R> withElrChanges(
             List<MetadataRecord> configs, R reply, MetadataImage image) {
         MetadataDelta delta = ImageTransition.applyStrictly(image, configs);
         List<MetadataRecord> records = new ArrayList<>();
@@ -201,7 +211,7 @@ public final class ConfigDecisions {
     }
 
     /**
-     * Checks a topic's configs.
+     * Checks that the minimum compaction lag does not exceed the maximum.
      *
      * @throws RejectedException INVALID_CONFIG
      */
@@ -221,8 +231,8 @@ public final class ConfigDecisions {
     }
 
     /**
-     * In the order of their records, which apply one by one. An opt-out of the backup comes last,
-     * or it would end a copy that the same change turns into a tier.
+     * Normalizes the values, and orders the changes as their records will be applied. An opt-out of
+     * the backup comes last, or it would end a copy that the same change turns into a tier.
      */
     private static Map<String, Optional<String>> normalized(Map<String, Optional<String>> changes) {
         Map<String, Optional<String>> normalized =

@@ -41,7 +41,7 @@ final class ConfigLevels {
     private static final Set<TopicConfig> ADDED_AT_LEVEL_10 =
             Set.of(TopicConfig.SHARE_RETENTION_HOLD_MS, TopicConfig.SHARE_RETENTION_HOLDERS);
 
-    /** By the name of the broker setting. */
+    /** The topic config that gives the range, by the name of the broker setting. */
     private static final Map<String, TopicConfig> SIZES_WIDENED_AT_LEVEL_7 =
             Map.of(
                     "max.message.bytes",
@@ -52,7 +52,7 @@ final class ConfigLevels {
     private ConfigLevels() {}
 
     /**
-     * Checks a valid topic config in plain form.
+     * Checks a topic config whose value is already validated and normalized.
      *
      * @throws RejectedException UPGRADE_NEEDED
      */

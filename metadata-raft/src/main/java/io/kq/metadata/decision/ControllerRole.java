@@ -5,7 +5,10 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
-/** When a node may register as controller-only (ADR 79). Pure. */
+/**
+ * Checks whether a node may register as controller-only, which requires that it has no replicas
+ * (ADR 79). Pure.
+ */
 final class ControllerRole {
 
     private ControllerRole() {}

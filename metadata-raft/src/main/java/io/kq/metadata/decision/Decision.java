@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an operation was decided to be.
+ * The result of deciding an operation: the records to commit, and the response to send once they
+ * are applied.
  *
- * @param records its whole effect; empty: it changes nothing
- * @param finished false: there is more than fits into one batch; the operation is decided again
- *     once these records are applied, and answered when it is finished
+ * @param records the operation's whole effect, empty if it changes nothing
+ * @param finished false if the effect does not fit in one batch. The operation is then decided
+ *     again after these records are applied, and only the finished decision's response is sent
  */
 public record Decision<R>(List<MetadataRecord> records, R reply, boolean finished) {
 
@@ -27,15 +28,14 @@ public record Decision<R>(List<MetadataRecord> records, R reply, boolean finishe
     }
 
     public Decision<R> and(MetadataRecord record) {
-        List<MetadataRecord> more = new ArrayList<>(records);
-        more.add(record);
-        return new Decision<>(more, reply, finished);
+        List<MetadataRecord> extended = new ArrayList<>(records);
+        extended.add(record);
+        return new Decision<>(extended, reply, finished);
     }
 
     /**
-     * Decides one operation. Pure but for the ids it takes from the turn.
-     *
-     * <p>A refusal is a {@link io.kq.protocol.RejectedException}.
+     * Decides one operation. It is pure, except that it may draw random ids from the {@link Turn}.
+     * It rejects the operation by throwing a {@link io.kq.protocol.RejectedException}.
      */
     @FunctionalInterface
     public interface Decider<R> {

@@ -14,7 +14,7 @@ import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What operators do with brokers: drain, resume, forget. Pure. */
+/** Decides an operator's commands to drain, resume and unregister a broker. Pure. */
 public final class DrainDecisions {
 
     private final BrokerDecisions brokers;
@@ -24,15 +24,16 @@ public final class DrainDecisions {
     }
 
     /**
-     * As if the broker wanted to stop (rule 30). A broker that does stop is not asked whether it
-     * may; an operator, who can wait, is told first what would take no writes.
+     * Drains a broker with the same steps as a controlled shutdown (rule 30). A shutdown cannot be
+     * rejected, but an operator can wait, so without {@code force} a drain is rejected if a
+     * partition would fall below min ISR.
      *
-     * @return how many partitions it leads on, because nobody else can
+     * @return the number of partitions that it still leads because no other replica can
      */
     public Decision<Integer> drain(DrainBroker operation, MetadataImage image, Turn turn) {
         int brokerId = operation.brokerId();
         BrokerImage broker = require(brokerId, image);
-        // One that is marked has been looked at: this is the next part of a large drain.
+        // Skip the check if the broker is already marked, as in the later batches of a large drain.
         if (!operation.force() && !broker.shuttingDown()) {
             requireWritesWithout(brokerId, image);
         }
@@ -56,7 +57,7 @@ public final class DrainDecisions {
         }
     }
 
-    /** The broker stays. */
+    /** Cancels a drain, and ends the broker's exclusion from balancing. */
     public Decision<Integer> resume(int brokerId, MetadataImage image, Turn turn) {
         BrokerImage broker = require(brokerId, image);
         List<MetadataRecord> records = new ArrayList<>();
@@ -70,7 +71,7 @@ public final class DrainDecisions {
         return Decision.of(records, brokerId);
     }
 
-    /** Nobody speaks of the broker any more, and nobody will: it is forgotten. */
+    /** Removes the registration of a broker, which must be fenced and have no replicas. */
     public Decision<Integer> unregister(int brokerId, MetadataImage image) {
         BrokerImage broker = require(brokerId, image);
         if (!broker.fenced()) {

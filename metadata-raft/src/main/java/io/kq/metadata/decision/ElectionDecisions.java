@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Elections that no broker's coming or going calls for (rules 24 to 26). Pure. */
+/**
+ * Decides the elections that no fencing or unfencing triggers: by log comparison after unclean
+ * restarts (rule 24), unclean (rule 25) and preferred (rule 26). Pure.
+ */
 public final class ElectionDecisions {
 
     private ElectionDecisions() {}
@@ -26,8 +29,8 @@ public final class ElectionDecisions {
     public record Compared(String topic, TopicIdPartition id, int leaderEpoch, Verdict verdict) {}
 
     /**
-     * Whether the partition waits for replicas that restarted uncleanly (rule 24): all that could
-     * lead did.
+     * Whether the partition is leaderless and every ISR and ELR member has restarted uncleanly. Any
+     * of them may have lost committed records, so their logs must be compared (rule 24).
      */
     public static boolean waitsForUnclean(PartitionImage partition) {
         return !partition.hasLeader()
@@ -37,8 +40,8 @@ public final class ElectionDecisions {
     }
 
     /**
-     * Elects by {@link LogComparison} where all that could lead restarted uncleanly. A survey of
-     * another state of the partition, or of a broker that restarted meanwhile, decides nothing.
+     * Elects leaders by {@link LogComparison}. A survey is ignored if the partition has changed
+     * since, and a report if its broker has restarted since.
      */
     public static Decision<List<Compared>> electByComparison(
             List<LogSurvey> surveys, MetadataImage image, ReplicaRules rules) {
@@ -49,8 +52,8 @@ public final class ElectionDecisions {
             if (topic == null) {
                 continue;
             }
-            int number = survey.partition().partition();
-            PartitionImage partition = edits.get(topic, number);
+            int partitionIndex = survey.partition().partition();
+            PartitionImage partition = edits.get(topic, partitionIndex);
             if (partition.partitionEpoch() != survey.partitionEpoch()
                     || !waitsForUnclean(partition)) {
                 continue;
@@ -60,12 +63,12 @@ public final class ElectionDecisions {
                             .verdict();
             if (verdict instanceof Elect elect) {
                 PartitionChange change =
-                        electing(partition, elect.leader(), image)
+                        startElection(partition, elect.leader(), image)
                                 .electByComparison(
                                         elect.leader().brokerId(),
                                         elect.losesRecords(),
                                         topic.minIsr(partition));
-                edits.put(topic, number, change.build());
+                edits.put(topic, partitionIndex, change.build());
             }
             compared.add(
                     new Compared(
@@ -74,7 +77,10 @@ public final class ElectionDecisions {
         return Decision.of(edits.records(), compared);
     }
 
-    /** Gives the preferred leaders of these partitions their leadership back (rule 26). */
+    /**
+     * Elects the preferred leaders of these partitions where possible, and returns the count (rule
+     * 26).
+     */
     public static Decision<Integer> restorePreferred(
             List<TopicIdPartition> due, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
@@ -94,7 +100,10 @@ public final class ElectionDecisions {
         return Decision.of(edits.records(), restored);
     }
 
-    /** The partition led by its preferred leader, if that can lead and does not. */
+    /**
+     * Returns the partition with its preferred leader elected, or empty if that replica already
+     * leads or is not eligible.
+     */
     public static Optional<PartitionImage> preferred(
             PartitionImage partition, MetadataImage image) {
         return partition.leader() == partition.preferredLeader()
@@ -109,11 +118,14 @@ public final class ElectionDecisions {
 
     static PartitionImage ledUncleanly(
             PartitionImage partition, Answer leader, MetadataImage image) {
-        return electing(partition, leader, image).electUncleanly(leader.brokerId()).build();
+        return startElection(partition, leader, image).electUncleanly(leader.brokerId()).build();
     }
 
-    /** Once the winner leads, no log shows any more that its start was inferred. */
-    private static PartitionChange electing(
+    /**
+     * Starts the change that elects the winner. If the winner's log start is inferred, the
+     * partition records it, because no log shows that once the winner leads (rule 48).
+     */
+    private static PartitionChange startElection(
             PartitionImage partition, Answer winner, MetadataImage image) {
         ReplicaReport log = winner.log();
         PartitionChange change = new PartitionChange(partition);
@@ -123,15 +135,15 @@ public final class ElectionDecisions {
                 : change;
     }
 
-    /** The ends that were said by who is there now. */
+    /** Returns the reports of brokers that are unfenced and have not registered again since. */
     static List<Answer> present(LogSurvey survey, MetadataImage image) {
         return survey.answers().stream()
                 .filter(
-                        end -> {
-                            BrokerImage broker = image.brokers().get(end.brokerId());
+                        report -> {
+                            BrokerImage broker = image.brokers().get(report.brokerId());
                             return broker != null
                                     && !broker.fenced()
-                                    && broker.brokerEpoch() == end.brokerEpoch();
+                                    && broker.brokerEpoch() == report.brokerEpoch();
                         })
                 .toList();
     }
@@ -147,16 +159,16 @@ public final class ElectionDecisions {
                 .toList();
     }
 
-    /** Among equal ones the first in the order of replicas. */
-    static Optional<Answer> largest(List<Answer> ends, PartitionImage partition) {
+    /** Returns the largest readable log. A tie goes to the first in replica order. */
+    static Optional<Answer> largest(List<Answer> reports, PartitionImage partition) {
         Answer best = null;
         for (int id : partition.replicas()) {
-            for (Answer reported : ends) {
-                Answer end = reported.judgedBy(partition.history());
-                if (end.brokerId() == id
-                        && end.log().readable()
-                        && (best == null || LogComparison.BY_LOG.compare(end, best) > 0)) {
-                    best = end;
+            for (Answer reported : reports) {
+                Answer report = reported.judgedBy(partition.history());
+                if (report.brokerId() == id
+                        && report.log().readable()
+                        && (best == null || LogComparison.BY_LOG.compare(report, best) > 0)) {
+                    best = report;
                 }
             }
         }

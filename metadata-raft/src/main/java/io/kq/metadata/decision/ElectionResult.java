@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an operator's election came to for one partition.
+ * The result of a preferred or unclean election for one partition.
  *
- * @param leader who leads now, -1: nobody
- * @param logEndOffset of an unclean election: what is above it is lost. -1: none was needed
- * @param hadAll of an unclean election: the replicas that had all committed records; what they have
- *     beyond the leader's log is cut off when they are back
- * @param refusal why nobody was elected
- * @param runningLogs of an operator's unclean election: the readable logs that were compared
+ * @param leader the leader afterwards, or -1 if there is none or the election failed
+ * @param logEndOffset the new leader's log end after an unclean election, above which records are
+ *     lost; otherwise -1
+ * @param hadAll after an unclean election, the former ISR and ELR, which had all committed records.
+ *     They truncate whatever the leader lacks when they return
+ * @param refusal the error, if the election failed
+ * @param runningLogs the readable logs that an operator's unclean election compared
  */
 public record ElectionResult(
         TopicPartition partition,
@@ -71,16 +72,16 @@ public record ElectionResult(
                 Optional.empty());
     }
 
-    /** The partition is led as it was asked for. */
+    /** Returns the result for a partition that needs no election. */
     public static ElectionResult notNeeded(TopicPartition partition, int leader) {
         return new ElectionResult(partition, false, leader, -1, List.of(), Optional.empty());
     }
 
-    static ElectionResult refused(TopicPartition partition, RejectedException why) {
-        return new ElectionResult(partition, false, -1, -1, List.of(), Optional.of(why));
+    static ElectionResult refused(TopicPartition partition, RejectedException error) {
+        return new ElectionResult(partition, false, -1, -1, List.of(), Optional.of(error));
     }
 
-    /** Neither done nor refused. */
+    /** Whether no election was needed. */
     boolean isNothing() {
         return !elected && refusal.isEmpty();
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Changes of the configs of groups. Pure. */
+/** Decides changes of group configs. Pure. */
 public final class GroupConfigDecisions {
 
     /** Every node keeps the configs in memory, and they outlive their groups. */
@@ -34,9 +34,9 @@ public final class GroupConfigDecisions {
     }
 
     /**
-     * Changes the configs that differ.
+     * Writes the configs that differ.
      *
-     * @return how many the operation names
+     * @return the number of configs that the operation names
      * @throws RejectedException UPGRADE_NEEDED, LIMIT_EXCEEDED
      */
     public static Decision<Integer> alter(

@@ -25,9 +25,9 @@ import java.util.TreeMap;
 /** Creates, grows and protects the topics that only nodes write to. Pure. */
 final class InternalTopics {
 
-    private static final int USUAL_REPLICAS = 3;
+    private static final int DEFAULT_REPLICAS = 3;
 
-    /** Compaction bounds the topic, whatever the cluster's defaults are. */
+    /** Compaction limits the topic's size, whatever the cluster's defaults are. */
     private static final Map<String, String> COMPACTED_CONFIGS =
             Map.of(
                     TopicConfig.CLEANUP_POLICY.key(), "compact",
@@ -40,8 +40,8 @@ final class InternalTopics {
     private static final List<String> NAMES =
             List.of(RegistryRecord.TOPIC, OffsetsTopic.NAME, ShareStateTopic.NAME);
 
-    /** The creator's choice, among the configs of the share state topic. */
-    private static final Set<String> SHARE_STATE_CHOICES =
+    /** The configs of the share state topic that its creator may set. */
+    private static final Set<String> SHARE_STATE_SETTABLE_CONFIGS =
             Set.of(
                     TopicConfig.MIN_INSYNC_REPLICAS.key(),
                     TopicConfig.SEGMENT_BYTES.key(),
@@ -53,83 +53,89 @@ final class InternalTopics {
         return NAMES.contains(name);
     }
 
-    /** The operation with the topic's own partition count and configs. */
-    static CreateTopic completed(CreateTopic asked, TopicDefaults defaults, MetadataImage image) {
-        if (!asked.assignments().isEmpty() || asked.replicationFactor() != 0) {
-            return configured(asked, image);
+    /**
+     * Returns the request with the internal topic's required partition count and configs filled in.
+     */
+    static CreateTopic completed(CreateTopic request, TopicDefaults defaults, MetadataImage image) {
+        if (!request.assignments().isEmpty() || request.replicationFactor() != 0) {
+            return configured(request, image);
         }
         int wanted = Math.max(defaults.replicationFactor(), wantedReplicas(image));
         int replicas = Math.max(1, Math.min(wanted, image.replicaHosts().size()));
         return configured(
                 new CreateTopic(
-                        asked.name(),
-                        asked.partitionCount(),
+                        request.name(),
+                        request.partitionCount(),
                         replicas,
                         List.of(),
-                        asked.configs(),
-                        asked.validateOnly(),
-                        asked.ifNotExists()),
+                        request.configs(),
+                        request.validateOnly(),
+                        request.ifNotExists()),
                 image);
     }
 
     /**
-     * So many that the cluster's minimum ISR is a majority of them. Three replicas with a minimum
-     * of three would stop with any broker.
+     * Returns enough replicas that the cluster's min ISR is a majority of them. With three replicas
+     * and a minimum of three, the loss of any broker would stop writes.
      */
     private static int wantedReplicas(MetadataImage image) {
         int minIsr = Math.min(image.brokerConfigs().defaultMinIsr(), Short.MAX_VALUE);
-        return Math.max(USUAL_REPLICAS, 2 * minIsr - 1);
+        return Math.max(DEFAULT_REPLICAS, 2 * minIsr - 1);
     }
 
-    private static CreateTopic configured(CreateTopic asked, MetadataImage image) {
-        if (asked.name().equals(RegistryRecord.TOPIC)) {
-            return SchemaTopic.completed(asked, image);
+    private static CreateTopic configured(CreateTopic request, MetadataImage image) {
+        if (request.name().equals(RegistryRecord.TOPIC)) {
+            return SchemaTopic.completed(request, image);
         }
         FeatureLevel.require(
                 FeatureLevel.METADATA_0_3,
                 image.cluster().metadataVersion(),
-                "The topic " + asked.name());
-        if (asked.name().equals(ShareStateTopic.NAME)) {
-            return shareState(asked);
+                "The topic " + request.name());
+        if (request.name().equals(ShareStateTopic.NAME)) {
+            return shareState(request);
         }
         int shardCount = image.cluster().coordinationShardCount();
-        int named = Math.max(asked.partitionCount(), asked.assignments().size());
-        if ((named != 0 && named != shardCount) || !asked.configs().isEmpty()) {
+        int named = Math.max(request.partitionCount(), request.assignments().size());
+        if ((named != 0 && named != shardCount) || !request.configs().isEmpty()) {
             throw reserved(
                     OffsetsTopic.NAME,
                     "it has its own configs, and a partition for each of the "
                             + shardCount
                             + " coordination shards");
         }
-        return shaped(asked, shardCount, COMPACTED_CONFIGS);
+        return shaped(request, shardCount, COMPACTED_CONFIGS);
     }
 
-    private static CreateTopic shareState(CreateTopic asked) {
-        if (!SHARE_STATE_CHOICES.containsAll(asked.configs().keySet())) {
+    private static CreateTopic shareState(CreateTopic request) {
+        if (!SHARE_STATE_SETTABLE_CONFIGS.containsAll(request.configs().keySet())) {
             throw reserved(
-                    asked.name(),
+                    request.name(),
                     "only its min.insync.replicas, flush and segment.bytes can be chosen");
         }
         Map<String, String> configs = new TreeMap<>(COMPACTED_CONFIGS);
-        configs.putAll(asked.configs());
-        return shaped(asked, asked.partitionCount(), configs);
-    }
-
-    /** Only the replicas are the caller's choice. */
-    static CreateTopic shaped(CreateTopic asked, int partitionCount, Map<String, String> configs) {
-        return new CreateTopic(
-                asked.name(),
-                asked.assignments().isEmpty() ? partitionCount : 0,
-                asked.replicationFactor(),
-                asked.assignments(),
-                configs,
-                asked.validateOnly(),
-                asked.ifNotExists());
+        configs.putAll(request.configs());
+        return shaped(request, request.partitionCount(), configs);
     }
 
     /**
-     * The records that give a new broker replicas of the topics that were created in a smaller
-     * cluster. They follow the broker's registration.
+     * Returns the request with this partition count and these configs, keeping the caller's
+     * replicas.
+     */
+    static CreateTopic shaped(
+            CreateTopic request, int partitionCount, Map<String, String> configs) {
+        return new CreateTopic(
+                request.name(),
+                request.assignments().isEmpty() ? partitionCount : 0,
+                request.replicationFactor(),
+                request.assignments(),
+                configs,
+                request.validateOnly(),
+                request.ifNotExists());
+    }
+
+    /**
+     * Returns the records that give a new broker replicas of the internal topics that were created
+     * in a smaller cluster. They must follow the broker's registration record.
      */
     static List<MetadataRecord> grown(int newBrokerId, MetadataImage image) {
         List<MetadataRecord> records = new ArrayList<>();
@@ -165,7 +171,8 @@ final class InternalTopics {
     }
 
     /**
-     * Rejects a change of an internal topic's configs, except of its availability and durability.
+     * Rejects a change of an internal topic's configs, except those for availability and
+     * durability.
      */
     static void protectConfigs(TopicImage topic, Set<String> changed) {
         List<String> changeable =

@@ -18,8 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What leaders propose of the ISRs of their partitions (rules 17 to 21, 31, 32). A proposal is
- * taken as a whole, and only if all that it rests on is still so; each is judged by itself. Pure.
+ * Decides the ISR changes that partition leaders propose, like Kafka's AlterPartition (rules 17 to
+ * 21, 31 and 32). Each proposal is accepted or rejected whole, independently of the others. Pure.
+ *
+ * <p>A proposal is a compare-and-set on the leader epoch, the partition epoch and each member's
+ * broker epoch. A delayed proposal therefore cannot add a replica that has since restarted and may
+ * have lost records (rule 19).
  */
 public final class IsrDecisions {
 
@@ -30,10 +34,10 @@ public final class IsrDecisions {
     }
 
     /**
-     * Judges the proposals of one broker.
+     * Decides the proposals of one broker.
      *
-     * @return for each of them why it was refused, or empty: it was taken
-     * @throws RejectedException FENCED_BROKER_EPOCH: none was looked at
+     * @return for each proposal its error, or empty if it was accepted
+     * @throws RejectedException FENCED_BROKER_EPOCH if the sender is not the registered incarnation
      */
     public Decision<List<Optional<RejectedException>>> alter(
             AlterIsr operation, MetadataImage image) {
@@ -42,56 +46,58 @@ public final class IsrDecisions {
             throw BrokerDecisions.fencedEpoch(operation.brokerId(), operation.brokerEpoch());
         }
         PartitionEdits edits = new PartitionEdits(image);
-        List<Optional<RejectedException>> answers = new ArrayList<>();
+        List<Optional<RejectedException>> results = new ArrayList<>();
         for (IsrProposal proposal : operation.proposals()) {
             Optional<TopicImage> topic = image.topic(proposal.topicId());
             if (topic.isEmpty()) {
-                answers.add(
-                        refused(
+                results.add(
+                        rejected(
                                 ErrorCode.TOPIC_NOT_FOUND,
                                 "the topic with this id no longer exists"));
             } else {
-                answers.add(judge(operation.brokerId(), proposal, topic.get(), edits, image));
+                results.add(
+                        decideProposal(operation.brokerId(), proposal, topic.get(), edits, image));
             }
         }
-        return Decision.of(edits.records(), answers);
+        return Decision.of(edits.records(), results);
     }
 
-    private Optional<RejectedException> judge(
+    private Optional<RejectedException> decideProposal(
             int senderId,
             IsrProposal proposal,
             TopicImage topic,
             PartitionEdits edits,
             MetadataImage image) {
         if (proposal.partition() < 0 || proposal.partition() >= topic.partitions().size()) {
-            return refused(
+            return rejected(
                     ErrorCode.PARTITION_NOT_FOUND,
                     "topic '" + topic.name() + "' has no partition " + proposal.partition());
         }
         PartitionImage partition = edits.get(topic, proposal.partition());
-        Optional<RejectedException> problem =
-                staleness(senderId, proposal, partition)
-                        .or(() -> membersProblem(proposal, partition, image));
-        if (problem.isEmpty()) {
-            edits.put(topic, proposal.partition(), taken(proposal, partition, topic, image));
+        Optional<RejectedException> error =
+                checkEpochs(senderId, proposal, partition)
+                        .or(() -> checkMembers(proposal, partition, image));
+        if (error.isEmpty()) {
+            edits.put(
+                    topic, proposal.partition(), applyProposal(proposal, partition, topic, image));
         }
-        return problem;
+        return error;
     }
 
-    private static Optional<RejectedException> staleness(
+    private static Optional<RejectedException> checkEpochs(
             int senderId, IsrProposal proposal, PartitionImage partition) {
         if (proposal.leaderEpoch() > partition.leaderEpoch()) {
-            return refused(
+            return rejected(
                     ErrorCode.UNKNOWN_LEADER_EPOCH,
                     "the current leader epoch is " + partition.leaderEpoch());
         }
         if (partition.leader() != senderId || proposal.leaderEpoch() < partition.leaderEpoch()) {
-            return refused(
+            return rejected(
                     ErrorCode.FENCED_LEADER_EPOCH,
                     "broker " + partition.leader() + " leads in epoch " + partition.leaderEpoch());
         }
         if (proposal.partitionEpoch() != partition.partitionEpoch()) {
-            return refused(
+            return rejected(
                     ErrorCode.STALE_PARTITION_EPOCH,
                     "the partition epoch is "
                             + partition.partitionEpoch()
@@ -101,30 +107,30 @@ public final class IsrDecisions {
         return Optional.empty();
     }
 
-    private Optional<RejectedException> membersProblem(
+    private Optional<RejectedException> checkMembers(
             IsrProposal proposal, PartitionImage partition, MetadataImage image) {
         if (proposal.members().isEmpty()) {
-            return refused(ErrorCode.INVALID_ARGUMENT, "the ISR must not be empty");
+            return rejected(ErrorCode.INVALID_ARGUMENT, "the ISR must not be empty");
         }
         Set<Integer> seen = new HashSet<>();
         for (IsrProposal.Member member : proposal.members()) {
             if (!seen.add(member.brokerId())) {
-                return refused(
+                return rejected(
                         ErrorCode.INVALID_ARGUMENT, "member " + member.brokerId() + " is repeated");
             }
-            Optional<RejectedException> problem = memberProblem(member, partition, image);
-            if (problem.isPresent()) {
-                return problem;
+            Optional<RejectedException> error = checkMember(member, partition, image);
+            if (error.isPresent()) {
+                return error;
             }
         }
         return Optional.empty();
     }
 
-    private Optional<RejectedException> memberProblem(
+    private Optional<RejectedException> checkMember(
             IsrProposal.Member member, PartitionImage partition, MetadataImage image) {
         int id = member.brokerId();
         if (!partition.replicas().contains(id)) {
-            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is not a replica");
+            return rejected(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is not a replica");
         }
         BrokerImage broker = image.brokers().get(id);
         if (broker == null
@@ -132,16 +138,17 @@ public final class IsrDecisions {
             return Optional.of(BrokerDecisions.fencedEpoch(id, member.brokerEpoch()));
         }
         if (broker.fenced()) {
-            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is fenced");
+            return rejected(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is fenced");
         }
-        // Who is about to stop may stay until somebody else is in sync, but does not join.
+        // A broker that is shutting down may stay until another replica is in sync, but may not
+        // join.
         if (broker.shuttingDown() && !partition.isr().contains(id)) {
-            return refused(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is shutting down");
+            return rejected(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is shutting down");
         }
         return Optional.empty();
     }
 
-    private PartitionImage taken(
+    private PartitionImage applyProposal(
             IsrProposal proposal, PartitionImage partition, TopicImage topic, MetadataImage image) {
         List<Integer> members =
                 proposal.members().stream().map(IsrProposal.Member::brokerId).toList();
@@ -151,7 +158,8 @@ public final class IsrDecisions {
                 && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3) {
             change.commitsLate();
         }
-        // The first that could take over from a leader that is about to stop: it does (rule 30).
+        // A leader that is shutting down hands over as soon as an active replica is in sync (rule
+        // 30).
         int leader = partition.leader();
         if (!image.isActive(leader) && members.stream().anyMatch(image::isActive)) {
             change.leave(leader, minIsr);
@@ -159,7 +167,7 @@ public final class IsrDecisions {
         return change.finishReassignment(minIsr).elect(BrokerStates.of(image), rules).build();
     }
 
-    private static Optional<RejectedException> refused(ErrorCode code, String message) {
+    private static Optional<RejectedException> rejected(ErrorCode code, String message) {
         return Optional.of(new RejectedException(code, message));
     }
 }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The whole ISR of a partition as its leader wants it (rule 19).
+ * The complete new ISR that a partition's leader proposes (rule 19).
  *
- * @param partitionEpoch what it is based on
- * @param members never empty; without the leader: it cannot write any more and asks for another one
- *     (rule 31)
- * @param commitsLate the leader waits until its epoch is recorded as that of a late commit (rule
- *     47)
+ * @param partitionEpoch the epoch of the partition state on which the proposal is based
+ * @param members never empty. A leader that can no longer write omits itself, so that another is
+ *     elected (rule 31)
+ * @param commitsLate the leader is about to commit records of an older epoch, and waits until the
+ *     metadata records this late commit (rule 47)
  */
 public record IsrProposal(
         UUID topicId,
@@ -24,7 +24,7 @@ public record IsrProposal(
         members = List.copyOf(members);
     }
 
-    /** A proposal of nothing but the ISR. */
+    /** Creates a proposal that changes only the ISR. */
     public IsrProposal(
             UUID topicId,
             int partition,
@@ -34,6 +34,6 @@ public record IsrProposal(
         this(topicId, partition, leaderEpoch, partitionEpoch, members, false);
     }
 
-    /** A replica, by the incarnation that the leader heard of. */
+    /** A replica, with the broker epoch of the incarnation that the leader knows. */
     public record Member(int brokerId, long brokerEpoch) {}
 }

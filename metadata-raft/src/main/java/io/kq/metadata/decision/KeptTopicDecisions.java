@@ -32,10 +32,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
-/** Keeps the tiers of deleted topics, and restores or purges them. Pure but for new topic ids. */
+/**
+ * Keeps the remote tiers of deleted topics, and restores or purges them. Pure, except that it draws
+ * new topic ids.
+ */
 public final class KeptTopicDecisions {
 
-    /** Every node has them in its heap. At either limit, only empty ones make room. */
+    /**
+     * Limited because every node holds kept topics in memory. At this or the partition limit, only
+     * kept topics without records are evicted.
+     */
     static final int TOPICS_MAX = 10_000;
 
     static final int PARTITIONS_MAX = 50_000;
@@ -55,7 +61,9 @@ public final class KeptTopicDecisions {
         this.configuredKeep = configuredKeep;
     }
 
-    /** How long a topic could be restored if it were deleted now; zero: not at all. */
+    /**
+     * Returns how long a topic could be restored if it were deleted now, or zero if it could not.
+     */
     public static Duration keepTime(
             TopicImage topic, Optional<Duration> configured, MetadataImage image) {
         if (!image.hasTier(topic)
@@ -71,7 +79,8 @@ public final class KeptTopicDecisions {
     /**
      * Deletes a topic, and keeps its tier if it has one.
      *
-     * @throws RejectedException LIMIT_EXCEEDED: it has uploaded records, and there is no room
+     * @throws RejectedException LIMIT_EXCEEDED if it has uploaded records and there is no room to
+     *     keep it
      */
     public Decision<UUID> delete(DeleteTopic operation, MetadataImage image, Turn turn) {
         return delete(operation, topic -> KeptTopic.Details.NONE, image, turn);
@@ -118,7 +127,10 @@ public final class KeptTopicDecisions {
         return Decision.of(records, topic.id());
     }
 
-    /** Without lists of throttled replicas, which a new placement makes meaningless. */
+    /**
+     * Returns the configs without long values. Those are lists of throttled replicas, which a new
+     * placement makes meaningless.
+     */
     public static Map<String, String> keptConfigs(Map<String, String> all) {
         Map<String, String> configs = new HashMap<>(all);
         configs.values().removeIf(value -> value.length() > LongConfigValues.SHORT_CHARS_MAX);
@@ -136,7 +148,9 @@ public final class KeptTopicDecisions {
                 : details;
     }
 
-    /** The oldest empty topics that make room for one more; absent if they cannot. */
+    /**
+     * Returns the oldest empty topics to evict for one more, or empty if that would not be enough.
+     */
     private static Optional<List<KeptTopic>> makeRoom(KeptTopics kept, int addedPartitions) {
         int topicCount = kept.topics().size() + 1;
         int partitionCount = kept.pointers().size() + addedPartitions;
@@ -211,7 +225,10 @@ public final class KeptTopicDecisions {
                         .anyMatch(pointer -> pointer.origin().isPresent());
     }
 
-    /** The topic and its pointers are in one batch, so no leader starts without its tier. */
+    /**
+     * Restores a deleted topic. The topic and its tier pointers are written in one batch, so no
+     * leader starts without its tier.
+     */
     public Decision<UUID> restore(RestoreTopic operation, MetadataImage image, Turn turn) {
         return restore(operation, Optional.empty(), image, turn);
     }
@@ -283,7 +300,7 @@ public final class KeptTopicDecisions {
                             + "' from a restore point is incomplete. Repeat the restore with"
                             + " --at.");
         }
-        return only(complete);
+        return requireSingle(complete);
     }
 
     private static Map<String, String> configs(KeptTopic kept, Map<String, String> overrides) {
@@ -301,7 +318,10 @@ public final class KeptTopicDecisions {
         return configs;
     }
 
-    /** The epochs in a log never decrease, and the uploaded records keep theirs. */
+    /**
+     * Starts the topic in this leader epoch, because the uploaded records keep their epochs and the
+     * epochs in a log never decrease.
+     */
     private static TopicCreated inEpoch(TopicCreated topic, UUID id, int leaderEpoch) {
         List<PartitionState> partitions =
                 topic.partitions().stream()
@@ -351,8 +371,11 @@ public final class KeptTopicDecisions {
         return found;
     }
 
-    /** The newest may be an empty one that a client created by accident, so none is a default. */
-    private static KeptTopic only(List<KeptTopic> found) {
+    /**
+     * Requires a single match. The newest is no safe default: it may be an empty topic that a
+     * client created by accident.
+     */
+    private static KeptTopic requireSingle(List<KeptTopic> found) {
         if (found.size() > 1) {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,

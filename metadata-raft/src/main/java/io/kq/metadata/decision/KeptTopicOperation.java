@@ -24,9 +24,10 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
     }
 
     /**
-     * A deletion with what was last read of the topic with this id.
+     * Deletes a topic, and keeps the group positions and log ends that were last read for this
+     * topic id.
      *
-     * @param logEnds of the partitions whose leaders responded
+     * @param logEnds the log end offsets of the partitions whose leaders responded
      */
     record Delete(
             DeleteTopic deletion,
@@ -63,7 +64,9 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
         }
     }
 
-    /** A restore under the id for which the groups were given their positions. */
+    /**
+     * Restores a topic under the new id for which the groups were already given their positions.
+     */
     record Restore(RestoreTopic restore, UUID newId) implements KeptTopicOperation {
         @Override
         public Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn) {
@@ -79,7 +82,7 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
         }
     }
 
-    /** One partition of a copy is written. */
+    /** Records that one partition of a copy is written. */
     record PartitionCopied(TopicIdPartition partition, TierPointer pointer)
             implements KeptTopicOperation {
         @Override
@@ -88,7 +91,7 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
         }
     }
 
-    /** A complete copy can now be restored, and any other is purged. */
+    /** Ends a copy. A complete one can now be restored, and an incomplete one is purged. */
     record EndCopy(UUID topicId, boolean complete) implements KeptTopicOperation {
         @Override
         public Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn) {

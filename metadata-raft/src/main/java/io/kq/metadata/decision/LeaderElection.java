@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One election by an operator's word (rules 25, 26), perhaps in several batches. Remembers what it
- * elected, since the image alone does not tell that from what was there before. Loop thread only.
+ * Decides one ElectLeaders request, unclean (rule 25) or preferred (rule 26), over as many batches
+ * as it needs. It remembers its results between batches, because the image does not show which
+ * leaders this request elected. Used only on the controller's event loop.
  */
 public final class LeaderElection implements Decision.Decider<List<ElectionResult>> {
 
@@ -29,7 +30,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
     private final int partitionsPerBatchMax;
     private final Map<TopicIdPartition, LogSurvey> surveys = new HashMap<>();
 
-    /** What was elected, as it stands in the image once that is applied. */
+    /** The partition states that this request has produced, so that a later batch skips them. */
     private final Map<TopicPartition, PartitionImage> elected = new LinkedHashMap<>();
 
     private final Map<TopicPartition, ElectionResult> results = new LinkedHashMap<>();
@@ -45,9 +46,9 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
     @Override
     public Decision<List<ElectionResult>> decide(MetadataImage image, Turn turn) {
         PartitionEdits edits = new PartitionEdits(image);
-        boolean all = operation.partitions().isEmpty();
+        boolean allPartitions = operation.partitions().isEmpty();
         int changed = 0;
-        for (TopicPartition id : all ? displaced(image) : operation.partitions()) {
+        for (TopicPartition id : allPartitions ? displaced(image) : operation.partitions()) {
             Optional<TopicImage> topic = image.topic(id.topic());
             PartitionImage partition =
                     topic.filter(t -> id.partition() < t.partitions().size())
@@ -64,10 +65,12 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         }
         return Decision.of(
                 edits.records(),
-                results.values().stream().filter(result -> !all || !result.isNothing()).toList());
+                results.values().stream()
+                        .filter(result -> !allPartitions || !result.isNothing())
+                        .toList());
     }
 
-    /** Whether somebody was elected. */
+    /** Runs the election for one partition, and returns whether it elected a leader. */
     private boolean elect(
             TopicPartition id,
             TopicImage topic,
@@ -84,7 +87,7 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         }
         Optional<PartitionImage> next =
                 operation.unclean()
-                        ? uncleanly(id, topic, partition, image)
+                        ? electUnclean(id, topic, partition, image)
                         : ElectionDecisions.preferred(partition, image);
         if (next.isEmpty()) {
             results.put(id, ElectionResult.refused(id, unavailable(id, partition)));
@@ -98,13 +101,17 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         return true;
     }
 
-    /** Cleanly, if that has become possible meanwhile. */
-    private Optional<PartitionImage> uncleanly(
+    /**
+     * Elects the replica with the largest log, unless a clean election has become possible
+     * meanwhile.
+     */
+    private Optional<PartitionImage> electUnclean(
             TopicPartition id, TopicImage topic, PartitionImage partition, MetadataImage image) {
-        Optional<PartitionImage> cleanly = elections.withLeader(partition, BrokerStates.of(image));
-        if (cleanly.isPresent()) {
-            results.put(id, ElectionResult.elected(id, cleanly.get().leader()));
-            return cleanly;
+        Optional<PartitionImage> cleanElection =
+                elections.withLeader(partition, BrokerStates.of(image));
+        if (cleanElection.isPresent()) {
+            results.put(id, ElectionResult.elected(id, cleanElection.get().leader()));
+            return cleanElection;
         }
         LogSurvey survey = surveys.get(new TopicIdPartition(topic.id(), id.partition()));
         if (survey == null) {
@@ -121,7 +128,10 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         return largest.map(leader -> ElectionDecisions.ledUncleanly(partition, leader, image));
     }
 
-    /** Replicas that had all committed records when they were last heard of. */
+    /**
+     * Returns the ISR and ELR: the replicas that had all committed records when they were last
+     * seen.
+     */
     static List<Integer> hadAll(PartitionImage partition) {
         List<Integer> members = new ArrayList<>(partition.isr());
         members.addAll(partition.elr());
@@ -156,7 +166,10 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
                         ErrorCode.TOPIC_NOT_FOUND, "Topic '" + id.topic() + "' does not exist.");
     }
 
-    /** No other partition needs an election of either kind. */
+    /**
+     * Returns the partitions without their preferred leader. No other needs an election of either
+     * kind.
+     */
     private static List<TopicPartition> displaced(MetadataImage image) {
         return image.displacedPartitions()
                 .map(ref -> new TopicPartition(ref.topic().name(), ref.index()))

@@ -21,10 +21,18 @@ import java.util.List;
  *
  * <p>The winner must have all of every other log, apart from records that are proven not to be
  * committed. Where neither can be shown, nobody is elected. Pure.
+ *
+ * <p>An unclean election starts a new {@link History}, which may have other records at the same
+ * offsets. A replica saves a <i>mark</i> beside its log to prove which history the log belongs to,
+ * and a log of the latest history is <i>current</i>. A <i>member</i> was in the ISR or ELR when it
+ * restarted. See "Comparing logs" in docs/internals/replication.md.
  */
 public final class LogComparison {
 
-    /** Among logs with the same end, deleted records stay deleted and the others are kept. */
+    /**
+     * Orders logs by last epoch and end offset. Ties prefer the later known deletion, so that
+     * deleted records stay deleted, and then the earlier start, so that other records are kept.
+     */
     static final Comparator<Answer> BY_LOG =
             Comparator.comparing(
                     Answer::log,
@@ -34,7 +42,7 @@ public final class LogComparison {
                             .thenComparingLong(log -> -log.startOffset()));
 
     /** The {@link #rank} of a former member while some broker saves no marks. */
-    private static final int PRESUMED = Integer.MAX_VALUE;
+    private static final int PRESUMED_COMPLETE = Integer.MAX_VALUE;
 
     private final PartitionImage partition;
     private final List<Answer> answers;
@@ -46,7 +54,7 @@ public final class LogComparison {
     public sealed interface Verdict {}
 
     /**
-     * This replica leads.
+     * Elect this replica.
      *
      * @param losesRecords a replica remembers a high watermark that no surviving log reaches, no
      *     log of the current history survives, or the leader's log may skip or reuse offsets
@@ -102,7 +110,7 @@ public final class LogComparison {
                                 contenders.stream()
                                         .filter(
                                                 log ->
-                                                        rank(log) == PRESUMED
+                                                        rank(log) == PRESUMED_COMPLETE
                                                                 && !lacksOldestRecords(log))
                                         .findFirst())
                 .filter(candidate -> !mayRestoreDeletedRecords(candidate))
@@ -114,7 +122,10 @@ public final class LogComparison {
         return Comparator.comparing(answer -> -partition.replicas().indexOf(answer.brokerId()));
     }
 
-    /** The winner first adopts the deletions that apply to it, if its broker can. */
+    /**
+     * Elects the winner, after it has applied the deletions that it missed if its broker supports
+     * that.
+     */
     private Verdict elect(Answer leader) {
         long start = startFor(leader);
         boolean deletes =
@@ -163,7 +174,10 @@ public final class LogComparison {
                                                 > log.evidence().acceptedEpoch());
     }
 
-    /** The offset before which a current log has deleted its records on purpose. */
+    /**
+     * The highest offset before which a log of the current history has deliberately deleted
+     * records.
+     */
     private long deletedTo() {
         return answers.stream()
                 .map(Answer::log)
@@ -236,7 +250,7 @@ public final class LogComparison {
                         && wasEligible(answer)
                         && isCurrent(answer)
                         && holdsAllKnownCommitted(answer)
-                ? PRESUMED
+                ? PRESUMED_COMPLETE
                 : answer.log().evidence().acceptedEpoch();
     }
 
@@ -244,7 +258,10 @@ public final class LogComparison {
         return answers.stream().anyMatch(answer -> answer.log().readable() && lacksMark(answer));
     }
 
-    /** Whether {@code witness} proves that what only {@code other} has is not committed. */
+    /**
+     * Whether {@code witness} proves that the records that only {@code other} has are not
+     * committed.
+     */
     private boolean refutes(Answer witness, Answer other) {
         ReplicaReport log = witness.log();
         if (!rules.applies(ComparisonRule.COMPARE_EPOCHS)) {
@@ -256,7 +273,7 @@ public final class LogComparison {
         }
         boolean diverges = log.divergesFrom(other.log());
         if (!isCurrent(other)) {
-            return answers.stream().anyMatch(answer -> rank(answer) == PRESUMED)
+            return answers.stream().anyMatch(answer -> rank(answer) == PRESUMED_COMPLETE)
                     ? isComplete(witness) || !holdsPrefix(other, log, log.endOffset())
                     : (isComplete(witness) && lateCommitsKept) || (isCurrent(witness) && diverges);
         }
@@ -278,18 +295,19 @@ public final class LogComparison {
     }
 
     /**
-     * A later leader had all that was committed, so what it lacked was not. Had that been committed
-     * later still (Raft, figure 8), a mark would show it, unless the logs that had the mark have
-     * gone back in time. Only since {@code metadata.version} 7 does the partition record that too.
+     * Whether the witness followed a later leader than the other log. That leader had all committed
+     * records, so those that it lacked were not committed. If they were committed later still
+     * (Raft, figure 8), a mark shows it, unless the logs with that mark were rolled back. The
+     * partition also records such a commit, but only from {@code metadata.version} 7.
      */
     private boolean outranks(Answer witness, Answer other) {
         int rank = rank(witness);
         boolean lastLeader = rank >= partition.leaderEpoch() - 1;
-        boolean wentBack =
+        boolean rolledBack =
                 answers.stream()
                         .filter(answer -> answer.log().readable() && wasEligible(answer))
                         .anyMatch(member -> !holdsAllKnownCommitted(member));
-        return rank == PRESUMED || (rank > rank(other) && (lastLeader || !wentBack));
+        return rank == PRESUMED_COMPLETE || (rank > rank(other) && (lastLeader || !rolledBack));
     }
 
     private boolean isMissing(int replica) {
@@ -316,7 +334,7 @@ public final class LogComparison {
     private boolean holdsAllKnownCommitted(Answer candidate) {
         for (Answer other : answers) {
             ReplicaReport log = other.log();
-            // What a readable log has lost is gone. A damaged one may yet be repaired by hand.
+            // Records that a readable log has lost are gone, but a damaged log may yet be repaired.
             long known =
                     log.readable()
                             ? Math.min(highWatermark(other), log.endOffset())
@@ -334,8 +352,9 @@ public final class LogComparison {
     }
 
     /**
-     * Only committed records are deleted, so a current log has held whatever is committed below its
-     * start. A log from before an unclean election may have deleted other records at those offsets.
+     * Whether the candidate has the other log's records below {@code offset}. Only committed
+     * records are deleted, so a current log has held whatever is committed below its start. A log
+     * from before an unclean election may have deleted other records at those offsets.
      */
     private boolean holdsPrefix(Answer candidate, ReplicaReport other, long offset) {
         if (!rules.applies(ComparisonRule.COMPARE_EPOCHS)) {
@@ -349,7 +368,8 @@ public final class LogComparison {
     }
 
     /**
-     * Until the cluster is upgraded, a version without marks may have been the last to use a log.
+     * Whether the log's mark may be missing. Until the cluster is upgraded, a version without marks
+     * may have been the last to use it.
      */
     private boolean lacksMark(Answer answer) {
         return answer.log().mark().isEmpty()
@@ -358,9 +378,9 @@ public final class LogComparison {
     }
 
     /**
-     * A former member without a mark may have crashed before anything showed the last unclean
-     * election. It is presumed current, unless another log is complete and so shows that it may be
-     * a copy from before that election.
+     * Whether the log belongs to the current history. A former member without a mark may have
+     * crashed before anything showed the last unclean election. It is presumed current, unless
+     * another log is complete and so shows that it may be a copy from before that election.
      */
     private boolean isCurrent(Answer answer) {
         return history.includes(answer.log().evidence())
@@ -394,8 +414,9 @@ public final class LogComparison {
     }
 
     /**
-     * Only committed records are deleted, so the log start counts too. An unclean election voids
-     * what was learned before it (rule 10).
+     * The offset below which this replica knows the records to be committed. Only committed records
+     * are deleted, so the log start counts too. An unclean election voids what was learned before
+     * it (rule 10).
      */
     private long highWatermark(Answer answer) {
         ReplicaReport log = answer.log();

@@ -5,11 +5,11 @@ import io.kq.protocol.history.History;
 import java.util.List;
 
 /**
- * Where the logs of a partition's replicas end, as their brokers said: what an election among
- * replicas that may all have lost records goes by.
+ * The reports of a partition's replicas about their logs. They are the input of an election in
+ * which every candidate may have lost records.
  *
- * @param partitionEpoch of the partition when the brokers were asked
- * @param answers of the replicas that answered
+ * @param partitionEpoch the partition's epoch when the brokers were asked
+ * @param answers the reports of the replicas that responded
  */
 public record LogSurvey(TopicIdPartition partition, int partitionEpoch, List<Answer> answers) {
 
@@ -20,7 +20,7 @@ public record LogSurvey(TopicIdPartition partition, int partitionEpoch, List<Ans
     /**
      * One replica's report.
      *
-     * @param brokerEpoch of the incarnation that made it
+     * @param brokerEpoch the epoch of the incarnation that sent it
      */
     public record Answer(int brokerId, long brokerEpoch, ReplicaReport log) {
 

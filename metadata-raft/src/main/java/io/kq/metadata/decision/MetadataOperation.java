@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What can be asked of the controller. Decided one after the other; a refusal is a {@link
- * io.kq.protocol.RejectedException} in the caller's future and changes nothing.
+ * A request to the controller, which decides operations one at a time. A rejected operation changes
+ * nothing, and fails the caller's future with a {@link io.kq.protocol.RejectedException}.
  *
- * @param <R> the reply
+ * @param <R> the type of the response
  */
 public interface MetadataOperation<R> {
 
@@ -85,15 +85,15 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Creates a topic with leaders.
+     * Creates a topic and elects its first leaders.
      *
-     * <p>Refusals: INVALID_TOPIC_NAME, TOPIC_ALREADY_EXISTS, TOPIC_NAME_COLLISION,
+     * <p>Errors: INVALID_TOPIC_NAME, TOPIC_ALREADY_EXISTS, TOPIC_NAME_COLLISION,
      * INVALID_PARTITIONS, INVALID_REPLICATION_FACTOR, INVALID_REPLICA_ASSIGNMENT,
-     * INSUFFICIENT_BROKERS, UNKNOWN_CONFIG (metadata suggestion), INVALID_CONFIG.
+     * INSUFFICIENT_BROKERS, UNKNOWN_CONFIG (may suggest a name), INVALID_CONFIG.
      *
-     * @param partitionCount 0 = default; not with {@code assignments}
-     * @param replicationFactor 0 = default; not with {@code assignments}
-     * @param assignments brokers per partition; empty = placed by the controller
+     * @param partitionCount 0 for the default. Must be 0 if {@code assignments} is given
+     * @param replicationFactor 0 for the default. Must be 0 if {@code assignments} is given
+     * @param assignments the replicas of each partition, or empty to let the controller place them
      */
     record CreateTopic(
             String name,
@@ -116,8 +116,7 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Deletes a topic by name. Refusals: TOPIC_NOT_FOUND (metadata suggestion). Replies with its
-     * id.
+     * Deletes a topic by name, and returns its id. Errors: TOPIC_NOT_FOUND (may suggest a name).
      *
      * @param expectedId if present, a topic of this name with another id counts as not found
      */
@@ -133,7 +132,7 @@ public interface MetadataOperation<R> {
         }
     }
 
-    /** Gives a block of producer ids to a broker. Refusals: FENCED_BROKER_EPOCH. */
+    /** Allocates a block of producer ids to a broker. Errors: FENCED_BROKER_EPOCH. */
     record AllocateProducerIds(int brokerId, long brokerEpoch)
             implements MetadataOperation<ProducerIdBlock> {
         @Override
@@ -143,17 +142,17 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * A leader's proposals of ISRs. The reply has one entry for each: why it was refused, or empty:
-     * it was taken.
+     * Proposes new ISRs for partitions that a broker leads. The response has an entry for each
+     * proposal: its error, or empty if it was accepted.
      *
-     * <p>Refusals of the whole: FENCED_BROKER_EPOCH. Of one: FENCED_LEADER_EPOCH,
-     * UNKNOWN_LEADER_EPOCH, STALE_PARTITION_EPOCH, FENCED_BROKER_EPOCH and INELIGIBLE_REPLICA (of a
-     * member), TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_ARGUMENT.
+     * <p>The whole operation can fail with FENCED_BROKER_EPOCH. Errors of a proposal:
+     * FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, STALE_PARTITION_EPOCH, FENCED_BROKER_EPOCH and
+     * INELIGIBLE_REPLICA (for a member), TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_ARGUMENT.
      */
     record AlterIsr(int brokerId, long brokerEpoch, List<IsrProposal> proposals)
             implements MetadataOperation<List<Optional<RejectedException>>> {
 
-        /** Of one operation: its records fit into one batch. */
+        /** The limit per operation, so that its records fit in one batch. */
         public static final int PROPOSALS_MAX = 1_000;
 
         public AlterIsr {
@@ -172,16 +171,16 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Elects by an operator's word. The reply has one result for each partition, or, if all were
-     * asked for, one for each where something was to be done.
+     * Elects leaders at an operator's request. The response has a result for each named partition
+     * or, if none is named, for each that needed an election.
      *
-     * <p>Refusals, per partition: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND,
+     * <p>Errors of a partition: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND,
      * PREFERRED_LEADER_NOT_AVAILABLE, ELIGIBLE_LEADERS_NOT_AVAILABLE.
      *
-     * @param unclean false: preferred leaders. True: for partitions without a leader, the replica
-     *     with the largest log among those that are up, although it may lack committed records
-     * @param partitions empty: all
-     * @param surveys made by the controller itself before it decides; callers leave it empty
+     * @param unclean if false, elects preferred leaders. If true, gives each leaderless partition
+     *     the running replica with the largest log, although it may lack committed records
+     * @param partitions empty for all partitions
+     * @param surveys filled in by the controller before it decides; callers leave it empty
      */
     record ElectLeaders(boolean unclean, List<TopicPartition> partitions, List<LogSurvey> surveys)
             implements MetadataOperation<List<ElectionResult>> {
@@ -190,9 +189,9 @@ public interface MetadataOperation<R> {
             surveys = List.copyOf(surveys);
         }
 
-        /** The same with what the brokers said. */
-        public ElectLeaders with(List<LogSurvey> made) {
-            return new ElectLeaders(unclean, partitions, made);
+        /** Returns a copy with the brokers' log reports. */
+        public ElectLeaders with(List<LogSurvey> results) {
+            return new ElectLeaders(unclean, partitions, results);
         }
 
         @Override
@@ -202,13 +201,14 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Adds partitions behind those that a topic has.
+     * Adds partitions to a topic.
      *
-     * <p>Refusals: TOPIC_NOT_FOUND, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT,
+     * <p>Errors: TOPIC_NOT_FOUND, INVALID_PARTITIONS, INVALID_REPLICA_ASSIGNMENT,
      * INSUFFICIENT_BROKERS.
      *
-     * @param partitionCount all of them, the new ones included
-     * @param assignments of the new ones; empty = placed by the controller
+     * @param partitionCount the new total
+     * @param assignments the replicas of each new partition, or empty to let the controller place
+     *     them
      */
     record AddPartitions(
             String name, int partitionCount, List<List<Integer>> assignments, boolean validateOnly)
@@ -224,10 +224,10 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Changes configs of a topic. Replies with its id. Refusals: TOPIC_NOT_FOUND, UNKNOWN_CONFIG,
+     * Changes a topic's configs, and returns its id. Errors: TOPIC_NOT_FOUND, UNKNOWN_CONFIG,
      * INVALID_CONFIG.
      *
-     * @param changes empty: back to the default
+     * @param changes the new values by name. An empty value restores the default
      */
     record AlterTopicConfigs(
             String topic, Map<String, Optional<String>> changes, boolean validateOnly)
@@ -243,12 +243,11 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Changes settings that count while brokers run. Replies with the broker's id. Refusals:
-     * BROKER_NOT_FOUND. Which settings there are, and which values they take, brokers know: who
-     * asks has checked it.
+     * Changes dynamic broker configs, and returns the broker's id. The calling node has already
+     * validated the names and values. Errors: BROKER_NOT_FOUND.
      *
-     * @param brokerId -1: of all brokers that have none of their own
-     * @param changes empty: what the broker was started with counts again
+     * @param brokerId -1 for the cluster-wide default
+     * @param changes the new values by name. An empty value removes the override
      */
     record AlterBrokerConfigs(
             int brokerId, Map<String, Optional<String>> changes, boolean validateOnly)
@@ -263,7 +262,7 @@ public interface MetadataOperation<R> {
         }
     }
 
-    /** Changes configs that the broker has validated. Replies how many were named. */
+    /** Changes group configs that the broker has validated, and returns how many were named. */
     record AlterGroupConfigs(
             String groupId, Map<String, Optional<String>> changes, boolean validateOnly)
             implements MetadataOperation<Integer> {
@@ -278,18 +277,18 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Begins or cancels reassignments, all or none. Replies how many partitions are different by
-     * it.
+     * Starts or cancels reassignments atomically, and returns the number of partitions changed.
      *
-     * <p>Refusals: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_REPLICA_ASSIGNMENT,
-     * NO_REASSIGNMENT_IN_PROGRESS, INELIGIBLE_REPLICA (nobody in sync would be left).
+     * <p>Errors: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_REPLICA_ASSIGNMENT,
+     * NO_REASSIGNMENT_IN_PROGRESS, INELIGIBLE_REPLICA (no in-sync replica would remain).
      *
-     * @param planned the cluster chose the targets, so they do not pin their partitions
+     * @param planned the cluster chose the targets, so the partitions are not pinned against
+     *     balancing
      */
     record AlterReplicas(List<Reassignment> reassignments, boolean validateOnly, boolean planned)
             implements MetadataOperation<Integer> {
 
-        /** Of one operation: its records fit into one batch. */
+        /** The limit per operation, so that its records fit in one batch. */
         public static final int REASSIGNMENTS_MAX = 5_000;
 
         public AlterReplicas {
@@ -307,9 +306,9 @@ public interface MetadataOperation<R> {
         }
 
         /**
-         * One partition.
+         * The reassignment of one partition.
          *
-         * @param target its replicas when it is done; empty: the one under way is cancelled
+         * @param target the final replicas, or empty to cancel the reassignment in progress
          */
         public record Reassignment(TopicPartition partition, Optional<List<Integer>> target) {
             public Reassignment {
@@ -319,11 +318,11 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Hands over what a broker leads and marks it so that it gets nothing more (rule 30). Replies
-     * how many partitions it leads on, because nobody else can. Refusals: BROKER_NOT_FOUND,
-     * BROKER_IN_USE.
+     * Moves a broker's leaderships and marks it as shutting down, so that it gets no new ones (rule
+     * 30). Returns the number of partitions that it still leads because no other replica can.
+     * Errors: BROKER_NOT_FOUND, BROKER_IN_USE.
      *
-     * @param force also where partitions would refuse writes without it
+     * @param force drain even if partitions would fall below min ISR
      */
     record DrainBroker(int brokerId, boolean force) implements MetadataOperation<Integer> {
         @Override
@@ -332,7 +331,7 @@ public interface MetadataOperation<R> {
         }
     }
 
-    /** Takes the mark back. Refusals: BROKER_NOT_FOUND. */
+    /** Cancels a broker's drain. Errors: BROKER_NOT_FOUND. */
     record ResumeBroker(int brokerId) implements MetadataOperation<Integer> {
         @Override
         public <T> T accept(Visitor<T> visitor) {
@@ -341,7 +340,7 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Forgets a broker that is down and has no replicas. Replies with its id. Refusals:
+     * Unregisters a broker that is fenced and has no replicas, and returns its id. Errors:
      * BROKER_NOT_FOUND, BROKER_IN_USE.
      */
     record UnregisterBroker(int brokerId) implements MetadataOperation<Integer> {
@@ -352,8 +351,7 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Writes down which voters Raft has committed. Replies with the version under which they stand;
-     * a repetition changes nothing.
+     * Records the voters that Raft has committed, and returns the voter set's version. Idempotent.
      */
     record WriteVoters(List<Voter> voters) implements MetadataOperation<Long> {
         public WriteVoters {
@@ -367,10 +365,9 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Writes down who leads coordination shards. Replies with whether that was news; a repetition
-     * changes nothing.
+     * Records the leaders of coordination shards, and returns whether any changed. Idempotent.
      *
-     * @param coordinators by shard
+     * @param coordinators the leaders by shard
      */
     record WriteCoordinators(Map<Integer, Coordinator> coordinators)
             implements MetadataOperation<Boolean> {
@@ -384,10 +381,7 @@ public interface MetadataOperation<R> {
         }
     }
 
-    /**
-     * Makes ACLs, all or none. Replies how many of them were not there before. Refusals:
-     * INVALID_ARGUMENT.
-     */
+    /** Creates ACLs atomically, and returns how many were new. Errors: INVALID_ARGUMENT. */
     record CreateAcls(List<AclBinding> bindings, boolean validateOnly)
             implements MetadataOperation<Integer> {
         public CreateAcls {
@@ -401,13 +395,13 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Deletes the ACLs that at least one filter chooses. Replies with them; with {@code
-     * validateOnly} they stay.
+     * Deletes the ACLs that match at least one filter, and returns them. With {@code validateOnly}
+     * it only returns them.
      */
     record DeleteAcls(List<AclFilter> filters, boolean validateOnly)
             implements MetadataOperation<List<AclBinding>> {
 
-        /** Of one operation: each is held against all ACLs. */
+        /** The limit per operation, because each filter is matched against all ACLs. */
         public static final int FILTERS_MAX = 1_000;
 
         public DeleteAcls {
@@ -426,19 +420,17 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Raises the metadata's version to the highest that all brokers can read. Replies with it; a
-     * repetition changes nothing.
+     * Raises {@code metadata.version} to the highest level that all brokers support, and returns
+     * it. Idempotent. Errors: UPGRADE_BLOCKED.
      *
-     * <p>Refusals: UPGRADE_BLOCKED.
-     *
-     * @param readers what brokers say of themselves, by id
+     * @param readers the level that each broker reports, by broker id
      */
     record UpgradeMetadata(Map<Integer, Reader> readers) implements MetadataOperation<Integer> {
         public UpgradeMetadata {
             readers = Map.copyOf(readers);
         }
 
-        /** What an incarnation of a broker can read. */
+        /** The highest {@code metadata.version} that one incarnation of a broker supports. */
         public record Reader(UUID incarnationId, int versionMax) {}
 
         @Override
@@ -448,10 +440,10 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Changes quotas of one entity, all or none. Replies how many are different by it. Refusals:
-     * INVALID_ARGUMENT, UNKNOWN_CONFIG (metadata suggestion), INVALID_CONFIG.
+     * Changes the quotas of one entity atomically, and returns how many changed. Errors:
+     * INVALID_ARGUMENT, UNKNOWN_CONFIG (may suggest a name), INVALID_CONFIG.
      *
-     * @param changes values by name; empty: none any more
+     * @param changes the new values by name. An empty value removes the quota
      */
     record AlterQuotas(
             QuotaEntity entity, Map<String, Optional<Double>> changes, boolean validateOnly)
@@ -467,12 +459,12 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * The reply to {@link CreateTopic}; the topic itself is in the image by the time it arrives
-     * (unless only validated).
+     * The response to {@link CreateTopic} and {@link AddPartitions}. Unless the request only
+     * validated, the controller's image already has the change.
      *
-     * @param topicId all zero if only validated
-     * @param created false: it existed, or was only validated
-     * @param assignments empty in the repeated answer to a request whose topic is gone again
+     * @param topicId all zeros if a creation was only validated
+     * @param created false if the topic already existed, or the request only validated
+     * @param assignments empty in the response to a retry if the topic has since been deleted
      */
     record TopicCreation(
             UUID topicId, String name, boolean created, List<List<Integer>> assignments) {
@@ -481,6 +473,6 @@ public interface MetadataOperation<R> {
         }
     }
 
-    /** Ids {@code [firstId, firstId + count)}. */
+    /** The producer ids in {@code [firstId, firstId + count)}. */
     record ProducerIdBlock(long firstId, int count) {}
 }

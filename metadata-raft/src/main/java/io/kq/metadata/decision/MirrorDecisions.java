@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Decides each {@link MirrorOperation}. Pure but for the ids of new topics. */
+/** Decides each {@link MirrorOperation}. Pure, except that it draws the ids of new topics. */
 public record MirrorDecisions(TopicDecisions topics) {
 
     /** Each mirror has threads and connections on every broker. */
@@ -37,10 +37,10 @@ public record MirrorDecisions(TopicDecisions topics) {
      */
     static final int EPOCH_GAP = 1_000_000;
 
-    /** No cluster counts this far from 0. */
+    /** The lowest producer id of a cluster that mirrors. No cluster counts this far from 0. */
     private static final long PRODUCER_ID_FLOOR = 1L << 40;
 
-    /** Keeps them below the ids of a restored cluster. */
+    /** The range of the random first id, which keeps the ids below those of a restored cluster. */
     private static final long PRODUCER_ID_SPREAD = 1L << 46;
 
     public Decision<Boolean> decide(MirrorOperation operation, MetadataImage image, Turn turn) {
@@ -71,9 +71,9 @@ public record MirrorDecisions(TopicDecisions topics) {
     }
 
     /**
-     * Brokers give out no lower producer id. The first mirror moves the ids to a random place,
-     * because the source's producers keep theirs if they arrive by a DNS change. Of two producers
-     * with one id, records would be dropped as duplicates.
+     * Returns the lowest producer id that brokers may hand out. The first mirror moves the ids to a
+     * random range, because the source's producers keep their ids if they arrive by a DNS change.
+     * If two producers shared an id, records would be dropped as duplicates.
      */
     public static long lowestProducerId(MetadataImage image) {
         return image.nextProducerId() < PRODUCER_ID_FLOOR ? 0 : PRODUCER_ID_FLOOR;

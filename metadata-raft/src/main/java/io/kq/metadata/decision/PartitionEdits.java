@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Partitions of an image with the changes that one operation has decided so far. Loop thread. */
+/**
+ * Collects the partition changes of one operation, so that each change sees the earlier ones. Not
+ * thread-safe.
+ */
 final class PartitionEdits {
 
     private final MetadataImage image;
@@ -27,22 +30,22 @@ final class PartitionEdits {
         this.image = image;
     }
 
-    /** The partition as it is by now; it is one of the topic's. */
+    /** Returns the partition's state with the edits so far. The partition must exist. */
     PartitionImage get(TopicImage topic, int partition) {
         PartitionImage changed = edited.get(new Key(topic.id(), partition));
         return changed == null ? topic.partitions().get(partition) : changed;
     }
 
-    /** The partition's next state: its partition epoch is one above that of {@link #get}. */
+    /** Records a change. Its partition epoch must be one above that of {@link #get}. */
     void put(TopicImage topic, int partition, PartitionImage next) {
         edited.put(new Key(topic.id(), partition), next);
         records.add(new PartitionChanged(topic.id(), partition, next.toState()));
     }
 
     /**
-     * All that was decided. A partition whose {@code min.insync.replicas} follows its replicas may
-     * need a smaller ISR from now on: what is committed then need not be on the replicas that were
-     * eligible, so they are not any more, in the same batch.
+     * Returns the records of all edits. A change of replicas can lower a partition's effective
+     * {@code min.insync.replicas}. Later commits then need not reach its ELR members, so the ELR is
+     * cleared in the same batch.
      */
     List<MetadataRecord> records() {
         if (records.isEmpty()) {
@@ -62,7 +65,7 @@ final class PartitionEdits {
         return all;
     }
 
-    /** What must go with a smaller minimum: replicas that are eligible by the old one. */
+    /** Returns the records that clear the ELRs that a lower min ISR has made unsafe. */
     static List<MetadataRecord> forgottenEligible(TopicImage before, TopicImage after) {
         List<MetadataRecord> changes = new ArrayList<>();
         for (int i = 0; i < before.partitions().size(); i++) {

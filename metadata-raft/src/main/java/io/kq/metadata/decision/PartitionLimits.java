@@ -32,11 +32,11 @@ public final class PartitionLimits {
     private final Map<Integer, BrokerCapacity> reported = new HashMap<>();
 
     /**
-     * No broker has reported yet.
+     * Creates limits to which no broker has reported yet.
      *
-     * @param assumed for a broker that is down or of a version that reports nothing
-     * @param heap what the stores of the controller's node share
-     * @param committedCount the partitions that {@code heap} counts already
+     * @param assumed the capacity of a broker that is down, or whose version reports none
+     * @param heap the heap budget that the stores on the controller's node share
+     * @param committedCount the number of partitions that {@code heap} already counts
      */
     public PartitionLimits(BrokerCapacity assumed, StoreHeap heap, IntSupplier committedCount) {
         this.assumed = assumed;
@@ -49,7 +49,7 @@ public final class PartitionLimits {
         this(assumed, StoreHeap.UNLIMITED, () -> 0);
     }
 
-    /** Replaces what the broker reported last; empty: its version reports nothing. */
+    /** Replaces the broker's reported capacity, which is empty if its version reports none. */
     public void report(int brokerId, Optional<BrokerCapacity> capacity) {
         reported.put(brokerId, capacity.orElse(assumed));
     }
@@ -84,7 +84,10 @@ public final class PartitionLimits {
         checkSharedHeap(added, replicationFactor, loads, image);
     }
 
-    /** The controller's node stands for all, with the replicas of an average broker. */
+    /**
+     * Checks the shared heap budget. The controller's node represents all nodes, and is assumed to
+     * host as many replicas as an average broker.
+     */
     private void checkSharedHeap(
             int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
         long total = (long) loads.partitions() + added;

@@ -4,9 +4,10 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Ends the tiers of the deleted topics of a name. Replies with their count, or TOPIC_NOT_FOUND.
+ * Purges the kept tiers of the deleted topics with this name, and returns their count. Errors:
+ * TOPIC_NOT_FOUND.
  *
- * @param topicId only this one of them
+ * @param topicId if present, only the topic with this id is purged
  */
 public record PurgeTopic(String name, Optional<UUID> topicId)
         implements MetadataOperation<Integer> {

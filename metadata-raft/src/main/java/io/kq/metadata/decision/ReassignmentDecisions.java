@@ -20,7 +20,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Begins and cancels reassignments (rule 32); all of one operation or none of it. Pure. */
+/**
+ * Starts and cancels partition reassignments. An operation takes effect for all of its partitions
+ * or for none. The old replicas stay until every target replica is in sync, so no committed record
+ * is lost (rule 32). Pure.
+ */
 public final class ReassignmentDecisions {
 
     private final ReplicaRules rules;
@@ -32,9 +36,9 @@ public final class ReassignmentDecisions {
     }
 
     /**
-     * Changes the replicas of partitions.
+     * Applies the operation's reassignments.
      *
-     * @return how many partitions are different by it
+     * @return the number of partitions whose replicas changed
      */
     public Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
@@ -77,10 +81,10 @@ public final class ReassignmentDecisions {
             return Decision.nothing(changed);
         }
         Decision<Integer> decision = Decision.of(edits.records(), changed);
-        return operation.planned() ? decision : pinning(decision, operation, image);
+        return operation.planned() ? decision : withPins(decision, operation, image);
     }
 
-    private static Decision<Integer> pinning(
+    private static Decision<Integer> withPins(
             Decision<Integer> decision, AlterReplicas operation, MetadataImage image) {
         Map<UUID, IntStream.Builder> explicit = new TreeMap<>();
         for (Reassignment reassignment : operation.reassignments()) {

@@ -6,12 +6,12 @@ import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
- * What a broker says of itself.
+ * A broker's registration request.
  *
- * @param cleanShutdown all its data directories were closed in good order
- * @param previousBrokerEpoch of the incarnation that closed them (KIP-966); empty if the broker
- *     does not report one, as 0.1.0 does not
- * @param controllerOnly it must never get a partition replica
+ * @param cleanShutdown whether all its data directories were closed cleanly
+ * @param previousBrokerEpoch the epoch of the incarnation that closed them (KIP-966), or empty if
+ *     the broker reports none, as version 0.1.0 does not
+ * @param controllerOnly whether the node must never host a partition replica
  */
 public record Registration(
         int brokerId,

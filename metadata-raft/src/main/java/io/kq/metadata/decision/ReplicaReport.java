@@ -97,7 +97,7 @@ public record ReplicaReport(
         return new ReplicaReport(false, 0, 0, -1, List.of(), knowledge);
     }
 
-    /** The same report, by a broker that has applied the metadata up to this leader epoch. */
+    /** Returns a copy from a broker that has applied the metadata up to this leader epoch. */
     public ReplicaReport madeIn(int epoch) {
         return new ReplicaReport(
                 readable,
@@ -110,7 +110,10 @@ public record ReplicaReport(
                 OptionalInt.of(epoch));
     }
 
-    /** The same report, with its start marked as inferred if that proves no deletion (rule 48). */
+    /**
+     * Returns the report with its log start marked as inferred if that start proves no deletion,
+     * because segments may have been lost instead (rule 48).
+     */
     ReplicaReport judgedBy(History history) {
         return history.doubtsStart(evidence(), startOffset)
                 ? new ReplicaReport(
@@ -157,7 +160,7 @@ public record ReplicaReport(
         return divergesFrom(other, Long.MAX_VALUE);
     }
 
-    /** The same, for the offsets below {@code offset}. */
+    /** Whether the logs have different records below {@code offset}. */
     boolean divergesFrom(ReplicaReport other, long offset) {
         long end = Math.min(offset, Math.min(endOffset, other.endOffset));
         return comparePrefix(other, end) == Prefix.DIFFERENT;
@@ -188,20 +191,23 @@ public record ReplicaReport(
             boolean deletedInBoth = offset < Math.min(startOffset, other.startOffset);
             return deletedInBoth ? Prefix.UNKNOWN : Prefix.DIFFERENT;
         }
-        return wroteBoth(other, offset) || other.wroteBoth(this, offset)
+        return haveSameWriter(other, offset) || other.haveSameWriter(this, offset)
                 ? Prefix.SAME
                 : Prefix.UNKNOWN;
     }
 
-    /** An epoch that this log has here or later, and the other has here, is one leader's log. */
-    private boolean wroteBoth(ReplicaReport other, long offset) {
+    /**
+     * Whether one leader wrote both logs at this offset: the other log has an epoch there that this
+     * log has there or later.
+     */
+    private boolean haveSameWriter(ReplicaReport other, long offset) {
         return lastEpoch >= 0 && other.epochAt(offset).equals(OptionalInt.of(maxEpochAt(offset)));
     }
 
     /** Epochs never decrease along a log, so the next known one bounds an unknown one. */
     private int maxEpochAt(long offset) {
         if (lastEpoch < 0) {
-            // It was restarted at the log start of the leader whose epoch it saved.
+            // The log was restarted at the log start of the leader whose epoch it saved.
             int accepted = mark.orElse(HistoryMark.NONE).acceptedEpoch();
             return accepted < 0 ? Integer.MAX_VALUE : evidence().acceptedEpoch();
         }

@@ -28,7 +28,7 @@ public record RestoreTopic(
         configs = SortedCopy.of(configs);
     }
 
-    /** With the groups' positions. */
+    /** Creates a request that also restores the groups' positions. */
     public RestoreTopic(
             String name,
             Optional<UUID> topicId,
@@ -38,7 +38,7 @@ public record RestoreTopic(
         this(name, topicId, newName, replicationFactor, configs, false);
     }
 
-    /** The same for exactly this deleted topic. */
+    /** Returns a copy that names the deleted topic by its id. */
     public RestoreTopic of(UUID deletedId) {
         return new RestoreTopic(
                 name, Optional.of(deletedId), newName, replicationFactor, configs, skipPositions);

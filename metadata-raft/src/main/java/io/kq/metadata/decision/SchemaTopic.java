@@ -27,19 +27,20 @@ final class SchemaTopic {
     private SchemaTopic() {}
 
     /**
-     * The operation with the registry's partition count and configs. Only the replicas are free.
+     * Returns the request with the registry's partition count and configs. The caller may choose
+     * only the replicas.
      */
-    static CreateTopic completed(CreateTopic asked, MetadataImage image) {
+    static CreateTopic completed(CreateTopic request, MetadataImage image) {
         FeatureLevel.require(
                 FeatureLevel.METADATA_SCHEMAS,
                 image.cluster().metadataVersion(),
                 "The schema registry");
-        if (asked.partitionCount() > 1
-                || asked.assignments().size() > 1
-                || !asked.configs().isEmpty()) {
+        if (request.partitionCount() > 1
+                || request.assignments().size() > 1
+                || !request.configs().isEmpty()) {
             throw InternalTopics.reserved(
                     RegistryRecord.TOPIC, "it has one partition and its own configs");
         }
-        return InternalTopics.shaped(asked, 1, CONFIGS);
+        return InternalTopics.shaped(request, 1, CONFIGS);
     }
 }

@@ -111,7 +111,10 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
         checkLocal(TopicConfig.LOCAL_RETENTION_BYTES, TopicConfig.RETENTION_BYTES, configs);
     }
 
-    /** A total that the topic does not set is each broker's default, and applies in any case. */
+    /**
+     * Checks the local retention against the total. If the topic sets no total, each broker's
+     * default applies in any case.
+     */
     private static void checkLocal(
             TopicConfig local, TopicConfig total, Map<String, String> configs) {
         long kept = local.number(configs);

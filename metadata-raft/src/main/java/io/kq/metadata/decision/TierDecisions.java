@@ -29,7 +29,7 @@ public final class TierDecisions {
 
     private TierDecisions() {}
 
-    /** Judges each commit by itself, on top of those before it. */
+    /** Accepts or rejects each commit separately, on top of those before it. */
     public static Decision<List<Optional<RejectedException>>> commit(
             CommitTiers operation, MetadataImage image, Turn turn) {
         List<MetadataRecord> records = new ArrayList<>();
@@ -38,7 +38,8 @@ public final class TierDecisions {
         for (TierCommit commit : operation.commits()) {
             try {
                 for (MetadataRecord record :
-                        commit.accept(new Judge(operation.brokerId(), image, tiers, turn))) {
+                        commit.accept(
+                                new CommitDecider(operation.brokerId(), image, tiers, turn))) {
                     if (record instanceof TierChanged changed) {
                         tiers = tiers.with(changed.fact());
                     }
@@ -52,8 +53,10 @@ public final class TierDecisions {
         return Decision.of(records, results);
     }
 
-    /** Each method returns the commit's effect; empty if it has none left. */
-    private record Judge(int brokerId, MetadataImage image, TiersImage tiers, Turn turn)
+    /**
+     * Decides one commit. Each method returns its records, or none if it has already taken effect.
+     */
+    private record CommitDecider(int brokerId, MetadataImage image, TiersImage tiers, Turn turn)
             implements TierCommit.Visitor<List<MetadataRecord>> {
 
         @Override
@@ -78,22 +81,25 @@ public final class TierDecisions {
 
         @Override
         public List<MetadataRecord> onPublish(TierCommit.Publish commit) {
-            TierPointer asked = commit.next();
+            TierPointer proposed = commit.next();
             TierPointer current =
                     replacedBy(commit)
-                            .filter(pointer -> pointer.generation() == asked.generation())
+                            .filter(pointer -> pointer.generation() == proposed.generation())
                             .orElseThrow(() -> stale("tiering was turned off since the upload"));
-            if (current.sequence() == asked.sequence()
-                    && current.manifest().equals(asked.manifest())) {
+            if (current.sequence() == proposed.sequence()
+                    && current.manifest().equals(proposed.manifest())) {
                 return List.of();
             }
-            if (asked.sequence() != current.sequence() + 1) {
+            if (proposed.sequence() != current.sequence() + 1) {
                 throw stale(
-                        "manifest " + asked.sequence() + " does not follow " + current.sequence());
+                        "manifest "
+                                + proposed.sequence()
+                                + " does not follow "
+                                + current.sequence());
             }
             UUID topicId = commit.partition().topicId();
             TierPointer next =
-                    asked.startingAt(current.startOffset()).in(current.tier(topicId), topicId);
+                    proposed.startingAt(current.startOffset()).in(current.tier(topicId), topicId);
             if (next.endOffset() < current.endOffset()) {
                 throw stale("the manifest ends before offset " + current.endOffset());
             }

@@ -22,10 +22,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
-/** Creation and deletion of topics. Pure but for the ids of new topics. */
+/**
+ * Decides the creation and deletion of topics, and the addition of partitions. Pure, except that it
+ * draws the ids of new topics.
+ */
 public final class TopicDecisions {
 
-    /** Partitions of one topic: a batch of records must hold them. */
+    /** The limit per topic, so that its creation fits in one batch. */
     public static final int PARTITION_COUNT_MAX = 10_000;
 
     private static final UUID NO_TOPIC = new UUID(0, 0);
@@ -41,12 +44,14 @@ public final class TopicDecisions {
     /**
      * Creates a topic.
      *
-     * @param validated the validate-only topics of the same request
+     * @param validated the earlier validate-only topics of the same request, which count against
+     *     the partition limits
      */
     public Decision<TopicCreation> create(
-            CreateTopic asked, ValidatedTopics validated, MetadataImage image, Turn turn) {
-        boolean internal = InternalTopics.isNamed(asked.name());
-        CreateTopic operation = internal ? InternalTopics.completed(asked, defaults, image) : asked;
+            CreateTopic request, ValidatedTopics validated, MetadataImage image, Turn turn) {
+        boolean internal = InternalTopics.isNamed(request.name());
+        CreateTopic operation =
+                internal ? InternalTopics.completed(request, defaults, image) : request;
         String name = operation.name();
         checkName(name);
         Optional<TopicImage> existing = image.topic(name);
@@ -69,8 +74,8 @@ public final class TopicDecisions {
                         : BrokerLoads.of(image);
         List<List<Integer>> assignments =
                 operation.assignments().isEmpty()
-                        ? placed(operation, configs, image, loads)
-                        : given(operation, image, loads);
+                        ? placeReplicas(operation, configs, image, loads)
+                        : validateAssignments(operation, image, loads);
         if (operation.validateOnly()) {
             validated.add(name, assignments);
             return Decision.nothing(new TopicCreation(NO_TOPIC, name, false, assignments));
@@ -95,7 +100,7 @@ public final class TopicDecisions {
                 .orElse(created);
     }
 
-    /** Adds partitions to a topic; those that it has stay where they are. */
+    /** Adds partitions to a topic. The existing ones keep their replicas. */
     public Decision<TopicCreation> addPartitions(AddPartitions operation, MetadataImage image) {
         TopicImage topic =
                 image.topic(operation.name()).orElseThrow(() -> notFound(operation.name()));
@@ -107,9 +112,9 @@ public final class TopicDecisions {
     }
 
     Decision<TopicCreation> grow(TopicImage topic, AddPartitions operation, MetadataImage image) {
-        int present = topic.partitions().size();
-        checkGrowth(operation, present);
-        int added = operation.partitionCount() - present;
+        int currentCount = topic.partitions().size();
+        checkGrowth(operation, currentCount);
+        int added = operation.partitionCount() - currentCount;
         int replicationFactor = topic.replicationFactor();
         List<List<Integer>> assignments = operation.assignments();
         BrokerLoads loads = BrokerLoads.of(image);
@@ -130,7 +135,7 @@ public final class TopicDecisions {
                             + added
                             + " new partition(s).");
         } else {
-            Assignments.check(assignments, present, replicationFactor, image);
+            Assignments.check(assignments, currentCount, replicationFactor, image);
             Assignments.checkCapacity(assignments, image, loads, limits);
         }
 
@@ -142,25 +147,26 @@ public final class TopicDecisions {
         PartitionsAdded record =
                 new PartitionsAdded(
                         topic.id(),
-                        present,
+                        currentCount,
                         assignments.stream().map(r -> Assignments.firstState(r, image)).toList());
-        IntStream explicit = IntStream.range(present, present + operation.assignments().size());
+        IntStream explicit =
+                IntStream.range(currentCount, currentCount + operation.assignments().size());
         Decision<TopicCreation> grown = Decision.of(List.of(record), reply);
         return BalanceDecisions.pins(topic.id(), explicit, image).map(grown::and).orElse(grown);
     }
 
-    private static void checkGrowth(AddPartitions operation, int present) {
-        int wanted = operation.partitionCount();
-        checkPartitionCount(wanted);
-        if (wanted <= present) {
+    private static void checkGrowth(AddPartitions operation, int currentCount) {
+        int requestedCount = operation.partitionCount();
+        checkPartitionCount(requestedCount);
+        if (requestedCount <= currentCount) {
             throw new RejectedException(
                     ErrorCode.INVALID_PARTITIONS,
                     "Topic '"
                             + operation.name()
                             + "' has "
-                            + present
+                            + currentCount
                             + " partition(s); "
-                            + (wanted == present
+                            + (requestedCount == currentCount
                                     ? "the requested count is the same."
                                     : "the count cannot be reduced."));
         }
@@ -190,7 +196,10 @@ public final class TopicDecisions {
                 topic.partitions().stream().map(PartitionImage::replicas).toList());
     }
 
-    /** The controller adds the {@linkplain Turn#withSuggestion suggestion}. */
+    /**
+     * Returns the error for an unknown topic. The controller adds the {@linkplain
+     * Turn#withSuggestion suggestion}.
+     */
     static RejectedException notFound(String name) {
         return new RejectedException(
                         ErrorCode.TOPIC_NOT_FOUND, "Topic '" + name + "' does not exist.")
@@ -222,7 +231,7 @@ public final class TopicDecisions {
         }
     }
 
-    private List<List<Integer>> placed(
+    private List<List<Integer>> placeReplicas(
             CreateTopic operation,
             Map<String, String> configs,
             MetadataImage image,
@@ -261,7 +270,7 @@ public final class TopicDecisions {
         }
     }
 
-    private List<List<Integer>> given(
+    private List<List<Integer>> validateAssignments(
             CreateTopic operation, MetadataImage image, BrokerLoads loads) {
         if (operation.partitionCount() != 0 || operation.replicationFactor() != 0) {
             throw new RejectedException(

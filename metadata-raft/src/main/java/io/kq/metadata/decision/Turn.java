@@ -7,12 +7,16 @@ import io.kq.protocol.Suggestion;
 import io.kq.runtime.RandomSource;
 
 /**
- * What all operations of one turn of the controller share: the time, chance, and the batch that
- * they go into. Loop thread only.
+ * The context of one iteration of the controller's event loop, shared by all operations in its
+ * batch: the time, the source of randomness and the batch's sequence number. Passing these in keeps
+ * decisions deterministic. Used only on the controller's event loop.
  */
 public final class Turn {
 
-    /** Finding one takes milliseconds, and one Kafka request can name thousands of topics. */
+    /**
+     * Limits name suggestions per batch. Finding one takes milliseconds, and one Kafka request can
+     * name thousands of topics.
+     */
     private static final int SUGGESTIONS_MAX = 2;
 
     private final long nowMillis;
@@ -26,12 +30,12 @@ public final class Turn {
         this.random = random;
     }
 
-    /** Wall clock, sampled once. */
+    /** The wall-clock time, sampled once for the batch. */
     public long nowMillis() {
         return nowMillis;
     }
 
-    /** Of the batch that this turn makes: above all that were before. */
+    /** The sequence number of this batch, which is above that of every earlier batch. */
     public long batchSequence() {
         return batchSequence;
     }
@@ -41,8 +45,7 @@ public final class Turn {
     }
 
     /**
-     * The same rejection, with the nearest name if it is among the turn's first for an unknown
-     * topic.
+     * Adds the most similar topic name to a TOPIC_NOT_FOUND error, for the first few in a batch.
      */
     public RejectedException withSuggestion(RejectedException rejection, MetadataImage image) {
         String name = rejection.metadata().get("name");

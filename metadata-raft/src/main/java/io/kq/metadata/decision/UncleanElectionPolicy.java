@@ -24,13 +24,18 @@ public final class UncleanElectionPolicy {
     private final boolean staticDefault;
 
     /**
+     * Creates the policy.
+     *
      * @param staticDefault applies where neither the topic nor the cluster sets the config
      */
     public UncleanElectionPolicy(boolean staticDefault) {
         this.staticDefault = staticDefault;
     }
 
-    /** Never below level 3, where the result would depend on the active controller's version. */
+    /**
+     * Whether the topic allows unclean elections. Always false below {@code metadata.version} 3,
+     * where the result would depend on the active controller's version.
+     */
     public boolean isEnabled(TopicImage topic, MetadataImage image) {
         if (image.cluster().metadataVersion() < FeatureLevel.METADATA_KAFKA) {
             return false;

@@ -14,7 +14,10 @@ public final class ValidatedTopics {
     private final Map<String, List<List<Integer>>> assignments = new HashMap<>();
     private final BrokerLoads loads = new BrokerLoads();
 
-    /** The loads of all but this topic, which the controller may decide a second time. */
+    /**
+     * Removes this topic and returns the remaining loads, because the controller may decide a topic
+     * twice.
+     */
     BrokerLoads loadsWithout(String name) {
         List<List<Integer>> counted = assignments.remove(name);
         if (counted != null) {

@@ -62,7 +62,7 @@ class ClusterDecisionsTest {
     }
 
     @Test
-    void whatUpgradesCanBeReadBefore() {
+    void upgradeRecordIsReadableAtTheOldLevel() {
         Decision<Integer> upgrade =
                 ClusterDecisions.upgrade(readers(METADATA_LATEST, METADATA_LATEST), image);
         assertThat(upgrade.records()).isNotEmpty();
@@ -71,7 +71,7 @@ class ClusterDecisionsTest {
     }
 
     @Test
-    void itIsNeverRaisedAboveWhatThisNodeKnowsAndNeverFalls() {
+    void metadataVersionNeverExceedsThisNodesLatestAndNeverFalls() {
         assertThat(ClusterDecisions.upgraded(readers(METADATA_LATEST + 1, 99), image))
                 .isEqualTo(METADATA_LATEST);
         assertThat(ClusterDecisions.upgraded(readers(FORMER - 1, FORMER - 1), image))
@@ -79,7 +79,7 @@ class ClusterDecisionsTest {
     }
 
     @Test
-    void aNodeThatDoesNotSayBlocksIt() {
+    void nodeThatReportsNoVersionBlocksTheUpgrade() {
         Map<Integer, Reader> silent = readers(METADATA_LATEST, METADATA_LATEST);
         silent.remove(1);
         assertThat(refusal(silent)).isEqualTo(ErrorCode.UPGRADE_BLOCKED);
@@ -120,7 +120,7 @@ class ClusterDecisionsTest {
     }
 
     @Test
-    void nothingIsWrittenThatANodeMayNotKnow() {
+    void recordsAboveTheMetadataVersionAreRejected() {
         NoOp record = new NoOp();
         MetadataImage older =
                 Images.with(image, new FeatureLevelChanged(METADATA, record.readableFrom() - 1));

@@ -55,7 +55,7 @@ class ConfigDecisionsTest {
     }
 
     @Test
-    void whatIsNotNamedStaysAsItIs() {
+    void unnamedConfigsKeepTheirValues() {
         assertThat(after(set("segment.bytes", "1MiB")).configs())
                 .isEqualTo(Map.of("retention.ms", "1000", "segment.bytes", "1048576"));
         assertThat(
@@ -73,7 +73,7 @@ class ConfigDecisionsTest {
     }
 
     @Test
-    void whatIsSoAlreadyIsNoChange() {
+    void unchangedValueWritesNoRecord() {
         assertThat(ConfigDecisions.alter(set("retention.ms", "1s"), image).records()).isEmpty();
         assertThat(
                         ConfigDecisions.alter(
@@ -87,7 +87,7 @@ class ConfigDecisionsTest {
     }
 
     @Test
-    void oneWrongValueRefusesAll() {
+    void oneInvalidValueRejectsTheWholeChange() {
         assertRefused(set("retention.mss", "1"), ErrorCode.UNKNOWN_CONFIG);
         assertRefused(set("retention.ms", "soon"), ErrorCode.INVALID_CONFIG);
         assertRefused(
@@ -119,7 +119,7 @@ class ConfigDecisionsTest {
     }
 
     @Test
-    void smallerMinimumLeavesNobodyEligible() {
+    void lowerMinIsrClearsTheElr() {
         TopicImage smaller = after(set("min.insync.replicas", "1"));
         assertThat(smaller.partitions().get(0).elr()).isEmpty();
         assertThat(smaller.partitions().get(0).partitionEpoch()).isEqualTo(10);
@@ -131,7 +131,7 @@ class ConfigDecisionsTest {
     }
 
     @Test
-    void settingsOfBrokersAreWrittenWhereTheyDifferAndOfThoseThatExist() {
+    void brokerConfigsAreWrittenOnlyIfChangedAndForRegisteredBrokers() {
         AlterBrokerConfigs all =
                 new AlterBrokerConfigs(
                         BrokerConfigChanged.ALL, Map.of("flush", Optional.of("fsync")), false);

@@ -41,7 +41,7 @@ class DrainDecisionsTest {
     }
 
     @Test
-    void drainedBrokerLeadsOnlyWhatNobodyElseCan() {
+    void drainedBrokerKeepsOnlyLeadershipsWithoutASuccessor() {
         Decision<Integer> decision = decisions.drain(new DrainBroker(0, false), image, turn);
         assertThat(decision.finished()).isTrue();
         assertThat(decision.reply()).isEqualTo(1);
@@ -55,7 +55,7 @@ class DrainDecisionsTest {
     }
 
     @Test
-    void brokerWithoutWhichWritesStopIsDrainedByForceOnly() {
+    void drainThatWouldStopWritesNeedsForce() {
         MetadataImage three = with(Images.withBrokers(0, 1, 2), topic(TOPIC, "t", 5, 0, 1, 2));
         assertThat(decisions.drain(new DrainBroker(1, false), three, turn).records()).isNotEmpty();
         MetadataImage two = three;
@@ -76,7 +76,7 @@ class DrainDecisionsTest {
     }
 
     @Test
-    void largeDrainHasParts() {
+    void largeDrainSpansSeveralBatches() {
         MetadataImage large = with(image, (MetadataRecord) topic(new UUID(3, 3), "u", 5, 0, 2));
         Decision<Integer> part = decisions.drain(new DrainBroker(0, false), large, turn);
         assertThat(part.finished()).isFalse();
@@ -90,7 +90,7 @@ class DrainDecisionsTest {
     }
 
     @Test
-    void onlyABrokerThatIsDownAndEmptyIsForgotten() {
+    void onlyAFencedBrokerWithoutReplicasIsUnregistered() {
         assertThat(refused(() -> decisions.unregister(2, image)))
                 .isEqualTo(ErrorCode.BROKER_IN_USE);
         MetadataImage down = with(image, new BrokerFenced(2, 102, 1), new BrokerFenced(1, 101, 1));

@@ -81,7 +81,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void memberJoinsWithoutAnotherLeaderEpoch() {
+    void isrExpansionKeepsTheLeaderEpoch() {
         PartitionImage after = taken(image(List.of(0, 1), List.of()), proposal(0, 1, 2));
         assertThat(after.isr()).containsExactly(0, 1, 2);
         assertThat(after.leader()).isEqualTo(0);
@@ -89,7 +89,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void membersWhoLeaveAnIsrBelowItsMinimumStayEligible() {
+    void replicasThatLeaveAnIsrBelowMinIsrJoinTheElr() {
         PartitionImage after = taken(image(List.of(0, 1, 2), List.of()), proposal(0));
         assertThat(after.isr()).containsExactly(0);
         assertThat(after.elr()).containsExactly(1, 2);
@@ -123,7 +123,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void proposalOfThePastIsRefused() {
+    void proposalWithAWrongEpochOrPartitionIsRejected() {
         MetadataImage image = image(List.of(0, 1), List.of());
         List<Member> members = List.of(member(0), member(1), member(2));
         assertRefused(
@@ -155,7 +155,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void brokerOfThePastIsNotHeardAtAll() {
+    void staleSenderEpochRejectsTheWholeRequest() {
         MetadataImage image = image(List.of(0, 1), List.of());
         for (AlterIsr stale :
                 List.of(
@@ -169,7 +169,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void memberIsAnIncarnationAndNotANumber() {
+    void memberWithAStaleBrokerEpochIsRejected() {
         MetadataImage image = image(List.of(0, 1), List.of());
         IsrProposal restarted =
                 new IsrProposal(TOPIC, 0, 5, 9, List.of(member(0), member(1), new Member(2, 50)));
@@ -177,7 +177,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void whoIsDownOrAboutToStopOrNoReplicaDoesNotJoin() {
+    void fencedStoppingOrUnassignedBrokerCannotJoin() {
         MetadataImage image = image(List.of(0, 1), List.of());
         assertRefused(
                 with(image, new BrokerFenced(2, 102, 1)),
@@ -204,7 +204,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void firstWhoCouldTakeOverFromALeaderThatStopsDoesSo() {
+    void firstInSyncFollowerTakesOverFromAStoppingLeader() {
         MetadataImage image = with(image(List.of(0), List.of()), new BrokerShuttingDown(0, 100, 1));
         PartitionImage after = taken(image, proposal(0, 2));
         assertThat(after.leader()).isEqualTo(2);
@@ -214,7 +214,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void uncleanReplicaIsNoneAnyMoreOnceItIsInSync() {
+    void rejoiningTheIsrClearsTheUncleanMark() {
         MetadataImage image =
                 image(
                         new PartitionState(
@@ -237,7 +237,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void reassignmentEndsWhenAllWhoStayAreInSync() {
+    void reassignmentCompletesWhenAllTargetReplicasAreInSync() {
         MetadataImage image =
                 image(
                         new PartitionState(
@@ -264,7 +264,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void smallerMinimumLeavesNobodyEligible() {
+    void lowerMinIsrClearsTheElr() {
         PartitionState shrinking =
                 new PartitionState(
                         List.of(0, 1, 2),
@@ -288,7 +288,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void minimumFollowsThePartitionsOwnReplicas() {
+    void minIsrFollowsThePartitionsOwnReplicaCount() {
         PartitionState shrinking =
                 new PartitionState(
                         List.of(0, 1, 2),
@@ -325,7 +325,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void eachProposalIsJudgedByItself() {
+    void proposalsAreDecidedIndependently() {
         MetadataImage image = image(List.of(0, 1), List.of());
         IsrProposal second =
                 new IsrProposal(TOPIC, 1, 5, 9, List.of(member(0), member(1), member(2)));
@@ -341,7 +341,7 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void brokerEpochsAreARuleThatCanBeMissed() {
+    void staleMemberEpochIsAcceptedWhenTheCheckIsDisabled() {
         MetadataImage image = image(List.of(0, 1), List.of());
         IsrProposal restarted =
                 new IsrProposal(TOPIC, 0, 5, 9, List.of(member(0), member(1), new Member(2, 50)));

@@ -277,7 +277,7 @@ class KeptTopicDecisionsTest {
     }
 
     @Test
-    void anIdChoosesAmongNamesakesOnly() {
+    void anIdSelectsOnlyAmongDeletedTopicsOfThatName() {
         Optional<UUID> first = Optional.of(createAndDelete("t", 2).topicId());
         createAndDelete("t", 1);
         createAndDelete("other", 1);

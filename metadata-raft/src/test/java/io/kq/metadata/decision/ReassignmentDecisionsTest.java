@@ -83,7 +83,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void fewerReplicasInSyncAreDoneAtOnce() {
+    void shrinkingToInSyncReplicasCompletesAtOnce() {
         PartitionImage smaller =
                 partition(after(image(List.of(1, 2, 3), List.of(1, 2, 3), 1), to(2, 3)));
         assertThat(smaller.replicas()).containsExactly(2, 3);
@@ -94,7 +94,7 @@ class ReassignmentDecisionsTest {
 
     /** Rule 34: a follower that has not heard that it is gone is refused until it has. */
     @Test
-    void aReplicaThatGoesRaisesTheEpochOfALeaderThatStays() {
+    void removingAReplicaBumpsTheLeaderEpochEvenIfTheLeaderStays() {
         MetadataImage image = image(List.of(1, 2, 3), List.of(1, 2, 3), 1);
         PartitionImage smaller = partition(after(image, to(1, 3)));
         assertThat(smaller.leader()).isEqualTo(1);
@@ -118,7 +118,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void cancelledOneGoesBackToTheOriginalReplicas() {
+    void cancellingRestoresTheOriginalReplicas() {
         MetadataImage moving = after(image(List.of(1, 2, 3), List.of(1, 2, 3), 1), to(4, 5, 2));
         PartitionImage back = partition(after(moving, cancel()));
         assertThat(back.replicas()).containsExactlyInAnyOrder(1, 2, 3);
@@ -139,7 +139,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void cancellingNeverLeavesNobodyInSync() {
+    void cancellingNeverEmptiesTheIsr() {
         PartitionState state =
                 new PartitionState(
                         List.of(3, 1),
@@ -163,7 +163,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void leaderThatGoesWithACancelledReassignmentIsReplaced() {
+    void leaderRemovedByACancellationIsReplaced() {
         PartitionState state =
                 new PartitionState(
                         List.of(3, 1, 2),
@@ -189,7 +189,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void wrongOnesAreRefusedWithAllOfTheirOperation() {
+    void invalidReassignmentRejectsTheWholeOperation() {
         MetadataImage image = image(List.of(1, 2), List.of(1, 2), 1);
         for (AlterReplicas wrong : List.of(to(), to(3, 3), to(9))) {
             assertThat(refused(image, wrong)).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
@@ -214,7 +214,7 @@ class ReassignmentDecisionsTest {
     }
 
     @Test
-    void smallerMinimumOfFewerReplicasLeavesNobodyEligibleInThatPartition() {
+    void lowerMinIsrFromFewerReplicasClearsThatPartitionsElr() {
         PartitionState first =
                 new PartitionState(List.of(1, 2, 3), List.of(1), List.of(2), 1, 5, 9);
         PartitionState second =

@@ -87,7 +87,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void defaultsAreTheClusters() {
+    void topicGetsTheClusterDefaults() {
         TopicDecisions defaults = new TopicDecisions(new TopicDefaults(6, 1), NO_LIMITS);
         TopicCreated record =
                 only(defaults.create(create("t", 0, 0), new ValidatedTopics(), three, turn));
@@ -112,7 +112,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void topicsAreMadeWhileABrokerIsDownIfTheOthersCanCommit() {
+    void topicsAreCreatedWhileABrokerIsDownIfMinIsrIsMet() {
         MetadataImage image = with(three, new BrokerFenced(1, 101, 1));
         assertThat(only(decide(create("t", 2, 3), image)).partitions())
                 .allSatisfy(
@@ -142,7 +142,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void configsAreKeptInPlainForm() {
+    void configsAreStoredNormalized() {
         CreateTopic operation =
                 new CreateTopic("t", 1, 1, List.of(), Map.of("retention.ms", "7d"), false, false);
         assertThat(only(decide(operation, one)).configs())
@@ -150,7 +150,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void wrongConfigsAreRefused() {
+    void invalidConfigsAreRejected() {
         CreateTopic typo =
                 new CreateTopic("t", 1, 1, List.of(), Map.of("retention.mss", "1"), false, false);
         assertRefused(typo, one, ErrorCode.UNKNOWN_CONFIG, "retention.mss");
@@ -169,7 +169,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void existingTopicIsRefusedOrAnsweredAsAsked() {
+    void existingTopicIsRejectedUnlessIfNotExistsIsSet() {
         MetadataImage image = with(one, (MetadataRecord) topic(ID, "t", 2, 0));
         assertRefused(
                 create("t", 1, 1),
@@ -184,7 +184,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void namesThatCollideInMetricsAreRefused() {
+    void namesThatCollideInMetricsAreRejected() {
         MetadataImage image = with(one, (MetadataRecord) topic(ID, "a.b_c", 1, 0));
         assertRefused(create("a_b.c", 1, 1), image, ErrorCode.TOPIC_NAME_COLLISION, "'a.b_c'");
         assertThat(decide(create("a-b.c", 1, 1), image).records()).hasSize(1);
@@ -199,7 +199,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void replicationFactorIsWhatThereIs() {
+    void replicationFactorMustBeInRangeAndFitTheBrokers() {
         assertRefused(create("t", 1, -1), three, ErrorCode.INVALID_REPLICATION_FACTOR, "not -1");
         assertRefused(
                 create("t", 1, 3),
@@ -231,14 +231,14 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void assignmentIsTakenAsItIs() {
+    void manualAssignmentIsUsedUnchanged() {
         TopicCreated record = only(decide(assigned(List.of(List.of(2), List.of(0))), three));
         assertThat(record.partitions().get(0).leader()).isEqualTo(2);
         assertThat(record.partitions().get(1).leader()).isEqualTo(0);
     }
 
     @Test
-    void wrongAssignmentsAreRefused() {
+    void invalidAssignmentsAreRejected() {
         ErrorCode wrong = ErrorCode.INVALID_REPLICA_ASSIGNMENT;
         assertRefused(assigned(List.of(List.of())), three, wrong, "partition 0 has no broker");
         assertRefused(
@@ -269,7 +269,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void validationDecidesAllAndChangesNothing() {
+    void validateOnlyRunsAllChecksAndChangesNothing() {
         CreateTopic operation = new CreateTopic("t", 3, 1, List.of(), Map.of(), true, false);
         Decision<TopicCreation> decision = decide(operation, three);
         assertThat(decision.records()).isEmpty();
@@ -280,7 +280,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void topicsOfOneTurnSeeEachOthersLoad() {
+    void topicsOfOneBatchSeeEachOthersLoad() {
         MetadataImage image = three;
         int[] leaders = new int[3];
         for (int i = 0; i < 30; i++) {
@@ -312,7 +312,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void unknownTopicIsRefusedWithTheNearestName() {
+    void unknownTopicIsRejectedWithTheNearestName() {
         MetadataImage image = with(one, (MetadataRecord) topic(ID, "first_topic", 1, 0));
         RejectedException refusal =
                 catchThrowableOfType(
@@ -325,7 +325,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void partitionsAreAddedBehindTheOnesThatAreThere() {
+    void newPartitionsFollowTheExistingOnes() {
         MetadataImage image = with(three, (MetadataRecord) topic(ID, "t", 2, 0, 1));
         Decision<TopicCreation> decision = decisions.addPartitions(more(5), image);
         assertThat(decision.records()).hasSize(1);
@@ -341,7 +341,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void partitionsCanBeAddedWhereSomebodySays() {
+    void partitionsCanBeAddedWithAManualAssignment() {
         MetadataImage image = with(three, (MetadataRecord) topic(ID, "t", 2, 0, 1));
         AddPartitions named =
                 new AddPartitions("t", 4, List.of(List.of(2, 1), List.of(1, 2)), false);
@@ -361,7 +361,7 @@ class TopicDecisionsTest {
     }
 
     @Test
-    void topicsDoNotShrinkAndDoNotGrowForEver() {
+    void partitionCountCannotShrinkOrExceedTheLimit() {
         MetadataImage image = with(three, (MetadataRecord) topic(ID, "t", 2, 0, 1));
         for (int count : new int[] {0, 1, 2, -1, 10_001}) {
             assertGrowthRefused(more(count), image, ErrorCode.INVALID_PARTITIONS);
