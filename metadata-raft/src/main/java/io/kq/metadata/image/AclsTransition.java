@@ -9,20 +9,21 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ACLs' part of {@link ImageTransition}: their index is made anew once for a batch. Each method
- * answers whether it had an effect.
+ * The part of {@link ImageTransition} that applies ACL and group membership records. It collects
+ * the changes, so that the ACL index is rebuilt only once per batch. Each method that applies a
+ * record returns whether it had an effect.
  */
 final class AclsTransition {
 
     private final AclRules before;
 
-    /** Invariant: none of them is in {@link #before}. */
+    /** The ACLs to add, none of which is in {@link #before}. */
     private final Set<AclBinding> created = new TreeSet<>();
 
-    /** Invariant: all of them are in {@link #before}. */
+    /** The ACLs to remove, all of which are in {@link #before}. */
     private final Set<AclBinding> deleted = new TreeSet<>();
 
-    /** A copy, made at the first change. */
+    /** A mutable copy of the memberships, or null until the first change. */
     private @Nullable Set<UserMembership> memberships;
 
     AclsTransition(AclRules before) {

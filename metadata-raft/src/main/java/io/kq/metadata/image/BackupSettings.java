@@ -26,7 +26,7 @@ public final class BackupSettings {
                 .orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5));
     }
 
-    /** How long compaction waits for a restore point; empty: without a limit. */
+    /** How long compaction waits for a restore point, or empty if there is no limit. */
     public static Optional<Duration> compactionWait(MetadataImage image) {
         if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
             return Optional.empty();
@@ -52,7 +52,10 @@ public final class BackupSettings {
                         .orElse(true);
     }
 
-    /** A tiered topic does not inherit the brokers' policy. */
+    /**
+     * Returns a topic's effective cleanup policy. A tiered topic does not inherit the brokers'
+     * policy.
+     */
     public static String cleanupPolicy(
             Map<String, String> configs, Map<String, String> brokerSettings) {
         String inherited =

@@ -10,17 +10,20 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Settings that brokers were given while they run. Only {@code min.insync.replicas} and {@code
- * remote.backup.enable} have a meaning for the image.
+ * The dynamic broker configs. The image itself interprets only {@code min.insync.replicas} and
+ * {@code remote.backup.enable}. Immutable.
  *
- * @param byBroker texts by name; {@link BrokerConfigChanged#ALL} is for brokers without one of
- *     their own. Nobody has an empty map
+ * @param byBroker each broker's values by name, never an empty map. The id {@link
+ *     BrokerConfigChanged#ALL} holds the cluster-wide defaults
  */
 public record BrokerConfigsImage(PSortedMap<Integer, PSortedMap<String, String>> byBroker) {
 
     public static final BrokerConfigsImage EMPTY = new BrokerConfigsImage(TreePMap.empty());
 
-    /** What was set for this broker alone, or, with {@link BrokerConfigChanged#ALL}, for all. */
+    /**
+     * Returns this broker's own configs, or the cluster-wide defaults for {@link
+     * BrokerConfigChanged#ALL}.
+     */
     public Map<String, String> of(int brokerId) {
         return byBroker.getOrDefault(brokerId, TreePMap.empty());
     }
@@ -49,7 +52,7 @@ public record BrokerConfigsImage(PSortedMap<Integer, PSortedMap<String, String>>
         return of(BrokerConfigChanged.ALL).containsKey(TierMode.BACKUP_SETTING);
     }
 
-    /** The same one if nothing is different by the record. */
+    /** Applies the record. Returns this instance if it changes nothing. */
     BrokerConfigsImage with(BrokerConfigChanged record) {
         PSortedMap<String, String> old = byBroker.getOrDefault(record.brokerId(), TreePMap.empty());
         PSortedMap<String, String> changed =
@@ -70,7 +73,7 @@ public record BrokerConfigsImage(PSortedMap<Integer, PSortedMap<String, String>>
                 : this;
     }
 
-    /** The records that rebuild it. */
+    /** Returns the snapshot records for these configs. */
     Stream<BrokerConfigChanged> toRecords() {
         return byBroker.entrySet().stream()
                 .flatMap(

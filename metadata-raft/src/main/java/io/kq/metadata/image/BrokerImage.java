@@ -5,19 +5,19 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A registered node: a broker, or a controller-only node.
+ * The registration and state of a node, which is a broker or a controller-only node. Immutable.
  *
- * @param incarnationId made anew by each process
- * @param brokerEpoch given at registration; only this one's words count
- * @param endpoints where it can be reached, one per listener
- * @param fenced it has no session: it leads nothing and is in no ISR of a partition with other
- *     members
- * @param shuttingDown it is about to stop, or shall be empty of work: it gets no leaderships and
- *     joins no ISR until it registers anew or is resumed
- * @param cleanShutdown its last stop before this registration was in good order
- * @param stateSinceMillis when one of these last changed
+ * @param incarnationId identifies the process, and is new at each start
+ * @param brokerEpoch assigned at registration. Requests with any other epoch are rejected
+ * @param endpoints its addresses, one per listener
+ * @param fenced it leads no partition, and is in an ISR only as the last member
+ * @param shuttingDown it is in a controlled shutdown or drained. It joins no ISR, and is the last
+ *     choice as a leader, until it registers again or is resumed
+ * @param cleanShutdown whether the shutdown before this registration was clean
+ * @param stateSinceMillis when it registered, or {@code fenced} or {@code shuttingDown} last
+ *     changed
  * @param controllerOnly it never hosts a partition replica; see {@link MetadataImage#replicaHosts}
- * @param demoted its disk is slow: it leads, and is in an ISR, only where it is needed
+ * @param demoted its disk is slow, so it leads or stays in an ISR only where it is needed
  */
 public record BrokerImage(
         int id,
@@ -39,18 +39,18 @@ public record BrokerImage(
         directoryIds = List.copyOf(directoryIds);
     }
 
-    /** Listener for clients (9092). */
+    /** The name of the listener for clients, by default on port 9092. */
     public static final String CLIENT_LISTENER = "CLIENT";
 
-    /** Listener for other nodes (9094). */
+    /** The name of the listener for other nodes, by default on port 9094. */
     public static final String NODE_LISTENER = "NODE";
 
-    /** The same, fenced or not since {@code atMillis}. */
+    /** Returns a copy that was fenced or unfenced at {@code atMillis}. */
     BrokerImage withFenced(boolean nowFenced, long atMillis) {
         return with(nowFenced, shuttingDown, demoted, atMillis);
     }
 
-    /** The same, shutting down or not since {@code atMillis}. */
+    /** Returns a copy that started shutting down, or was resumed, at {@code atMillis}. */
     BrokerImage withShuttingDown(boolean now, long atMillis) {
         return with(fenced, now, demoted, atMillis);
     }
@@ -85,13 +85,13 @@ public record BrokerImage(
     /** Where one listener of a broker can be reached. */
     public record Endpoint(String listener, String host, int port, String protocol) {
 
-        /** What the record says. */
+        /** Converts from the form in a metadata record. */
         public static Endpoint of(io.kq.metadata.record.Endpoint endpoint) {
             return new Endpoint(
                     endpoint.listener(), endpoint.host(), endpoint.port(), endpoint.protocol());
         }
 
-        /** As it stands in a record. */
+        /** Converts to the form in a metadata record. */
         public io.kq.metadata.record.Endpoint toRecord() {
             return new io.kq.metadata.record.Endpoint(listener, host, port, protocol);
         }

@@ -7,7 +7,11 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.pcollections.PSortedMap;
 
-/** The brokers' half of {@link ImageTransition}. Each method answers whether it had an effect. */
+/**
+ * The part of {@link ImageTransition} that applies broker records. Each method that applies a
+ * record returns whether it had an effect. A registration must raise the broker epoch (invariant
+ * M4), and every other record must match it.
+ */
 final class BrokersTransition {
 
     private final PSortedMap<Integer, BrokerImage> before;
@@ -70,7 +74,7 @@ final class BrokersTransition {
         return change(id, brokerEpoch, broker -> broker.withDemoted(demoted));
     }
 
-    /** Of no effect on another broker epoch, or if {@code change} gives the same broker back. */
+    /** Changes a broker. It has no effect if the broker epoch differs or the result is equal. */
     private boolean change(int id, long brokerEpoch, UnaryOperator<BrokerImage> change) {
         BrokerImage broker = brokers.get(id);
         if (broker == null || broker.brokerEpoch() != brokerEpoch) {

@@ -7,16 +7,17 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The coordination shards as all nodes know them: who may begin them, and who leads each.
+ * The metadata of the coordination shards, the Raft groups that host the group coordinators.
+ * Immutable.
  *
- * @param founders the only ones that may begin a shard's log with a list of its voters: whoever
- *     comes later is taken in by those. Empty: not written yet
- * @param coordinators by shard; what is not in it has had none yet
+ * @param founders the initial voters, or empty if they are not recorded yet. Only they may start a
+ *     shard's log with a voter list, so that a later voter cannot create a competing group
+ * @param coordinators the leader of each shard that has had one
  */
 public record CoordinationImage(
         List<Voter> founders, PSortedMap<Integer, Coordinator> coordinators) {
 
-    /** Before the first voters were written down. */
+    /** The state before the first voters are recorded. */
     public static final CoordinationImage EMPTY =
             new CoordinationImage(List.of(), TreePMap.empty());
 
@@ -25,24 +26,25 @@ public record CoordinationImage(
     }
 
     /**
-     * Who leads a shard.
+     * The leader of a shard.
      *
-     * @param term of the shard's own log; grows
+     * @param term the term in the shard's own Raft log, which never decreases
      */
     public record Coordinator(int nodeId, long term) {}
 
     /**
-     * Whether {@code seen} is to be written down. Another one in the same term too: a node that
-     * looks while its leader changes may see the old one in the new term.
+     * Whether a reported leader should replace the recorded one. A different node in the same term
+     * does too, because a node that checks during a leader change may see the old leader with the
+     * new term.
      */
-    public boolean isNews(int shard, Coordinator seen) {
-        Coordinator known = coordinators.get(shard);
-        return known == null
-                || seen.term() > known.term()
-                || (seen.term() == known.term() && seen.nodeId() != known.nodeId());
+    public boolean isNews(int shard, Coordinator reported) {
+        Coordinator recorded = coordinators.get(shard);
+        return recorded == null
+                || reported.term() > recorded.term()
+                || (reported.term() == recorded.term() && reported.nodeId() != recorded.nodeId());
     }
 
-    /** Who leads {@code shard}, as far as the metadata knows. */
+    /** Returns the recorded leader of the shard. */
     public Optional<Coordinator> coordinator(int shard) {
         return Optional.ofNullable(coordinators.get(shard));
     }

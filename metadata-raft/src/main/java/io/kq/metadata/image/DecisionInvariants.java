@@ -9,8 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What no decision of the controller may do to an image: break M1 to M3 or M10, forget an unclean
- * election or a late commit, or move a tier back. Any thread.
+ * Asserts that a controller's decision keeps the image valid. Stateless.
+ *
+ * <p>A partition has one leader per leader epoch (M1), consistent ISR and ELR (M2), a leader from
+ * its ISR (M3), and no replica on a controller-only node (M10). No decision may forget an unclean
+ * election or a late commit, or move a tier pointer backwards.
  *
  * <p>These checks run before the records are written, and never when they are replayed. A committed
  * record that failed one would stop every voter at every start.

@@ -22,7 +22,7 @@ public record GroupConfigsImage(PSortedMap<String, PSortedMap<String, String>> b
         return byGroup.getOrDefault(groupId, TreePMap.empty());
     }
 
-    /** The configs after the record. */
+    /** Applies the record. */
     GroupConfigsImage with(GroupConfigChanged record) {
         PSortedMap<String, String> old = byGroup.getOrDefault(record.groupId(), TreePMap.empty());
         PSortedMap<String, String> changed =
@@ -35,7 +35,7 @@ public record GroupConfigsImage(PSortedMap<String, PSortedMap<String, String>> b
                         : byGroup.plus(record.groupId(), changed));
     }
 
-    /** The records that rebuild it. */
+    /** Returns the snapshot records for these configs. */
     Stream<GroupConfigChanged> toRecords() {
         return byGroup.keySet().stream().flatMap(this::toRecords);
     }

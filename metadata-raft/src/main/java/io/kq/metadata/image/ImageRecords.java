@@ -23,14 +23,15 @@ import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 
 /**
- * A snapshot is the records that rebuild an image: one format for the log, the snapshot file and
- * the feed. Equal images give equal records in equal order.
+ * Converts between an image and its snapshot, which is the sequence of records that rebuilds it.
+ * The log, snapshot files and the metadata feed thus share one format. Equal images give the same
+ * records in the same order.
  */
 public final class ImageRecords {
 
     private ImageRecords() {}
 
-    /** The records that rebuild {@code image}, made one by one as they are asked for. */
+    /** Returns the records that rebuild {@code image}, generated lazily. */
     public static Iterator<MetadataRecord> of(MetadataImage image) {
         Stream<MetadataRecord> head = head(image);
         Stream<MetadataRecord> brokers =
@@ -65,7 +66,10 @@ public final class ImageRecords {
                         requests));
     }
 
-    /** The iterator of a {@code flatMap} would buffer each section whole: all topics at once. */
+    /**
+     * Concatenates lazily. The iterator of a {@code flatMap} would buffer a whole section, such as
+     * all topics.
+     */
     private static Iterator<MetadataRecord> concatenate(
             List<Stream<? extends MetadataRecord>> sections) {
         Iterator<Stream<? extends MetadataRecord>> remaining = sections.iterator();
@@ -91,9 +95,9 @@ public final class ImageRecords {
     }
 
     /**
-     * The image that these records make.
+     * Rebuilds an image from its snapshot records.
      *
-     * @throws IllegalArgumentException they are not the records of an image
+     * @throws IllegalArgumentException if they are not a valid snapshot
      */
     public static MetadataImage restore(List<MetadataRecord> records, long index, long term) {
         return ImageTransition.applyStrictly(MetadataImage.EMPTY, records).after().at(index, term);
@@ -114,7 +118,7 @@ public final class ImageRecords {
         cluster.featureLevels()
                 .forEach((feature, level) -> head.add(new FeatureLevelChanged(feature, level)));
         if (image.nextProducerId() > 0) {
-            // Whom the last block went to is not part of the state.
+            // The image does not record which broker received the last block.
             head.add(new ProducerIdsAllocated(image.nextProducerId(), 0, 0));
         }
         if (image.voters().version() > 0) {

@@ -53,10 +53,13 @@ import java.util.UUID;
 import org.pcollections.PSortedMap;
 
 /**
- * Apply: from an image and decided records to the next image. Pure and total: no time, no chance,
- * no iteration in the order of hashes, no record that throws. A record that does not fit the state
- * has no effect, the same on every node; the controller checks before it submits that each of its
- * records fits. Lives for one batch; one thread.
+ * Applies metadata records to an image, which gives the next image and the delta between them. An
+ * instance applies one batch, on one thread.
+ *
+ * <p>Every node must reach the same image from the same log (invariant M5), so applying uses no
+ * clock, randomness or hash order, and no record makes it throw. A record that does not fit the
+ * image is ignored on every node. The controller uses {@link #applyStrictly} to check that its
+ * records fit before it submits them.
  */
 public final class ImageTransition {
 
@@ -97,8 +100,8 @@ public final class ImageTransition {
     }
 
     /**
-     * Applies one entry of the log. The batch is ignored whole if {@link #isIgnored}: it was
-     * decided on another image than the one it meets.
+     * Applies one entry of the log. If the batch {@link #isIgnored}, only the index and term
+     * advance.
      */
     public static MetadataDelta apply(
             MetadataImage image, MetadataBatch batch, long index, long term) {
@@ -107,9 +110,9 @@ public final class ImageTransition {
                     image, image.at(index, term), Set.of(), Set.of(), Set.of(), Set.of());
         }
         ImageTransition transition = new ImageTransition(image);
-        Effects effects = transition.new Effects();
+        RecordApplier applier = transition.new RecordApplier();
         for (MetadataRecord record : batch.records()) {
-            record.accept(effects);
+            record.accept(applier);
         }
         transition.cluster =
                 transition.cluster.after(batch.batchSequence(), term, batch.decidedAtMillis());
@@ -117,14 +120,12 @@ public final class ImageTransition {
     }
 
     /**
-     * Whether the batch has no effect when committed in {@code term} on top of {@code image}:
+     * Whether the batch must be ignored because it may have been decided against another image. A
+     * batch is a compare-and-set on the term and the batch sequence.
      *
-     * <ul>
-     *   <li>it was decided in another term: its controller had lost, and perhaps regained,
-     *       leadership in between;
-     *   <li>it does not follow the last batch: its controller gave up waiting for one that was
-     *       committed after all. A batch is a compare-and-set on the batch sequence.
-     * </ul>
+     * <p>The term differs if its controller lost, and perhaps regained, the leadership before the
+     * commit. The sequence differs if its controller stopped waiting for an earlier batch that was
+     * committed after all.
      */
     public static boolean isIgnored(MetadataImage image, MetadataBatch batch, long term) {
         return batch.decidedTerm() != term
@@ -132,17 +133,17 @@ public final class ImageTransition {
     }
 
     /**
-     * What {@code image} would be with these records: for decisions on top of others of the same
-     * batch, and for snapshots.
+     * Applies records that must all have an effect, without advancing the index. It is used to
+     * build on earlier decisions of the same batch, and to load snapshots.
      *
-     * @throws IllegalArgumentException a record has no effect: whoever made it did not look at this
-     *     image
+     * @throws IllegalArgumentException if a record has no effect, so that it cannot have been
+     *     decided against this image
      */
     public static MetadataDelta applyStrictly(MetadataImage image, List<MetadataRecord> records) {
         ImageTransition transition = new ImageTransition(image);
-        Effects effects = transition.new Effects();
+        RecordApplier applier = transition.new RecordApplier();
         for (MetadataRecord record : records) {
-            if (!record.accept(effects)) {
+            if (!record.accept(applier)) {
                 throw new IllegalArgumentException("record does not fit the image: " + record);
             }
         }
@@ -181,8 +182,8 @@ public final class ImageTransition {
                 brokers.removed());
     }
 
-    /** One method per record; each answers whether the record had an effect. */
-    private final class Effects implements RecordVisitor<Boolean> {
+    /** Applies each kind of record, and returns whether it had an effect. */
+    private final class RecordApplier implements RecordVisitor<Boolean> {
 
         @Override
         public Boolean onFeatureLevelChanged(FeatureLevelChanged record) {
@@ -249,12 +250,12 @@ public final class ImageTransition {
 
         @Override
         public Boolean onBrokerUnregistered(BrokerUnregistered record) {
-            boolean known = brokers.unregister(record);
-            if (known) {
+            boolean applied = brokers.unregister(record);
+            if (applied) {
                 brokerConfigs = brokerConfigs.without(record.brokerId());
                 balancer = balancer.withPolicy(balancer.policy().including(record.brokerId()));
             }
-            return known;
+            return applied;
         }
 
         @Override
@@ -282,11 +283,11 @@ public final class ImageTransition {
         @Override
         public Boolean onTopicConfigChanged(TopicConfigChanged record) {
             TierMode mode = topics.tierMode(record.topicId(), brokerConfigs);
-            boolean known = topics.configure(record);
+            boolean applied = topics.configure(record);
             if (!mode.keepsTierAs(topics.tierMode(record.topicId(), brokerConfigs))) {
                 tiers = tiers.withoutTierOf(record.topicId());
             }
-            return known;
+            return applied;
         }
 
         @Override
@@ -371,13 +372,13 @@ public final class ImageTransition {
         @Override
         public Boolean onBrokerConfigChanged(BrokerConfigChanged record) {
             BrokerConfigsImage changed = brokerConfigs.with(record);
-            boolean news = !changed.equals(brokerConfigs);
+            boolean hadEffect = !changed.equals(brokerConfigs);
             if (brokerConfigs.backsUp() && !changed.backsUp()) {
                 tiers = topics.withoutBackups(tiers);
             }
             brokerConfigs = changed;
             topics.setDefaultMinIsr(changed.defaultMinIsr());
-            return news;
+            return hadEffect;
         }
 
         @Override
@@ -390,9 +391,9 @@ public final class ImageTransition {
         @Override
         public Boolean onQuotaChanged(QuotaChanged record) {
             QuotasImage changed = quotas.with(record);
-            boolean news = !changed.equals(quotas);
+            boolean hadEffect = !changed.equals(quotas);
             quotas = changed;
-            return news;
+            return hadEffect;
         }
 
         @Override

@@ -13,9 +13,9 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The deleted topics that can be restored.
+ * The deleted topics that can still be restored from the object store.
  *
- * @param pointers as they were at the deletion
+ * @param pointers the tier pointers of their partitions
  */
 public record KeptTopics(
         PSortedMap<UUID, KeptTopic> topics, PSortedMap<TopicIdPartition, TierPointer> pointers) {
@@ -26,7 +26,10 @@ public record KeptTopics(
         return TiersImage.ofTopic(pointers, topicId);
     }
 
-    /** A name can have been deleted several times. */
+    /**
+     * Returns the kept topics with this name, and this id if given. A name can have been deleted
+     * several times.
+     */
     public List<KeptTopic> matching(String name, Optional<UUID> id) {
         return topics.values().stream()
                 .filter(

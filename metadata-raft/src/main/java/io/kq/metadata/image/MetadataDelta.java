@@ -7,13 +7,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between two images. A snapshot arrives as the delta from the image that the
- * subscriber had.
+ * Two images and the topics and brokers that differ between them. A subscriber also receives a
+ * snapshot as a delta from its previous image.
  *
- * @param changedTopics names whose topic is new, changed, or another one (other id) than before
- * @param removedTopics ids that are gone
- * @param changedBrokers ids of brokers that are new or changed
- * @param removedBrokers ids of brokers that are gone
+ * @param changedTopics the names of topics that were created, changed or recreated with another id
+ * @param removedTopics the ids of deleted topics
+ * @param changedBrokers the ids of new or changed brokers
+ * @param removedBrokers the ids of unregistered brokers
  */
 public record MetadataDelta(
         MetadataImage before,
@@ -30,7 +30,10 @@ public record MetadataDelta(
         removedBrokers = Collections.unmodifiableSet(removedBrokers);
     }
 
-    /** Whether no topic and no broker differs; indexes, requests, ACLs and producer ids may. */
+    /**
+     * Whether no topic or broker differs. Other parts, such as the index, ACLs or producer ids,
+     * may.
+     */
     public boolean isEmpty() {
         return changedTopics.isEmpty()
                 && removedTopics.isEmpty()
@@ -39,38 +42,40 @@ public record MetadataDelta(
     }
 
     /**
-     * This change and the one after it as one: the same as {@link #between} finds, at the cost of
-     * what has changed.
+     * Merges this delta with the next. The result equals that of {@link #between}, but the cost is
+     * proportional to the changes.
      *
-     * @param next begins with the image that this one ends with
+     * @param next a delta that starts from the image that this one ends with
      */
     public MetadataDelta then(MetadataDelta next) {
         MetadataImage last = next.after;
         Set<String> topics = new TreeSet<>(changedTopics);
         topics.addAll(next.changedTopics);
-        topics.removeIf(name -> isSame(before.topics().get(name), last.topics().get(name)));
-        Set<UUID> goneTopics = new TreeSet<>(removedTopics);
-        goneTopics.addAll(next.removedTopics);
-        goneTopics.removeIf(
+        topics.removeIf(
+                name -> isUnchangedOrRemoved(before.topics().get(name), last.topics().get(name)));
+        Set<UUID> deletedTopics = new TreeSet<>(removedTopics);
+        deletedTopics.addAll(next.removedTopics);
+        deletedTopics.removeIf(
                 id -> !before.topicNames().containsKey(id) || last.topicNames().containsKey(id));
         Set<Integer> nodes = new TreeSet<>(changedBrokers);
         nodes.addAll(next.changedBrokers);
-        nodes.removeIf(id -> isSame(before.brokers().get(id), last.brokers().get(id)));
-        Set<Integer> goneNodes = new TreeSet<>(removedBrokers);
-        goneNodes.addAll(next.removedBrokers);
-        goneNodes.removeIf(
+        nodes.removeIf(
+                id -> isUnchangedOrRemoved(before.brokers().get(id), last.brokers().get(id)));
+        Set<Integer> unregisteredNodes = new TreeSet<>(removedBrokers);
+        unregisteredNodes.addAll(next.removedBrokers);
+        unregisteredNodes.removeIf(
                 id -> !before.brokers().containsKey(id) || last.brokers().containsKey(id));
-        return new MetadataDelta(before, last, topics, goneTopics, nodes, goneNodes);
+        return new MetadataDelta(before, last, topics, deletedTopics, nodes, unregisteredNodes);
     }
 
-    /** Also what is gone is not changed. */
-    private static boolean isSame(@Nullable Object before, @Nullable Object after) {
+    /** Whether to leave an entry out of the changed set: it is unchanged, or it was removed. */
+    private static boolean isUnchangedOrRemoved(@Nullable Object before, @Nullable Object after) {
         return after == null || after.equals(before);
     }
 
     /**
-     * Compares two images. Cost grows with their size; objects that are shared are equal at a
-     * glance.
+     * Computes a delta by comparing all topics and brokers. The cost is proportional to the images'
+     * size, but shared objects compare quickly.
      */
     public static MetadataDelta between(MetadataImage before, MetadataImage after) {
         Set<String> changedTopics = new TreeSet<>();

@@ -20,26 +20,27 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The whole agreed state after one applied batch. Equal on every node at the same index. Maps are
- * persistent: the next image shares what did not change.
+ * An immutable view of all cluster metadata at one index of the metadata log. It is identical on
+ * every node at that index, and any thread may read it. The maps are persistent, so the next image
+ * shares whatever did not change.
  *
- * @param index index of the last applied entry; grows
- * @param term term of that entry
- * @param brokers by id
- * @param topics by name
- * @param topicNames name by topic id
- * @param summary derived from {@code topics}
- * @param nextProducerId all smaller ids were given away
- * @param voters of the quorum that agrees on all this
- * @param coordination shards of consumer groups
- * @param acls who may do what
- * @param brokerConfigs settings that brokers were given while they run
- * @param groupConfigs configs of consumer groups
- * @param quotas how much clients may write and read
- * @param users who can log in with a password
+ * @param index the index of the last applied entry
+ * @param term the term of that entry
+ * @param brokers the registered nodes by id
+ * @param topics the topics by name
+ * @param topicNames the topic names by id
+ * @param summary totals and indexes derived from {@code topics}
+ * @param nextProducerId the lowest producer id that is not yet allocated
+ * @param voters the voters of the metadata quorum
+ * @param coordination the shards that coordinate consumer groups
+ * @param acls the ACLs and the users' group memberships
+ * @param brokerConfigs the dynamic broker configs
+ * @param groupConfigs the configs of groups
+ * @param quotas the client quotas
+ * @param users the SCRAM credentials and sign-outs
  * @param balancer the balancer's policy, its run and the pinned partitions
  * @param tiers the pointers of tiered partitions
- * @param requests results of recent mutating requests by request id, for repeated ones
+ * @param requests the responses to recent requests by request id, kept for retries
  */
 public record MetadataImage(
         long index,
@@ -62,7 +63,7 @@ public record MetadataImage(
         MirrorsImage mirrors,
         PSortedMap<UUID, RequestResult> requests) {
 
-    /** Before the first record. */
+    /** The image before the first record. */
     public static final MetadataImage EMPTY =
             new MetadataImage(
                     -1,
@@ -85,7 +86,7 @@ public record MetadataImage(
                     MirrorsImage.EMPTY,
                     TreePMap.empty());
 
-    /** The same state at another place of the log. */
+    /** Returns the same state with another log index and term. */
     public MetadataImage at(long otherIndex, long otherTerm) {
         return new MetadataImage(
                 otherIndex,
@@ -119,8 +120,8 @@ public record MetadataImage(
     }
 
     /**
-     * The partitions that their preferred leader does not lead, including those without a leader,
-     * by topic name and index. The cost follows their number.
+     * Returns the partitions that their preferred leader does not lead, including those without a
+     * leader, ordered by topic name and index. The cost is proportional to their number.
      */
     public Stream<PartitionRef> displacedPartitions() {
         return summary.displaced().entrySet().stream()
@@ -209,24 +210,29 @@ public record MetadataImage(
         return node != null && node.controllerOnly();
     }
 
-    /** Whether the broker is registered and has a session. */
+    /** Whether the broker is registered and unfenced. */
     public boolean isUp(int brokerId) {
         BrokerImage broker = brokers.get(brokerId);
         return broker != null && !broker.fenced();
     }
 
-    /** Whether the broker is up and stays: it may be given leaderships and may join ISRs. */
+    /**
+     * Whether the broker is unfenced and not shutting down, so that it may take leaderships and
+     * join ISRs.
+     */
     public boolean isActive(int brokerId) {
         BrokerImage broker = brokers.get(brokerId);
         return broker != null && !broker.fenced() && !broker.shuttingDown();
     }
 
     /**
-     * What is fixed at birth, and the feature levels.
+     * The cluster's identity, which is fixed at bootstrap, with its feature levels and its position
+     * in the sequence of batches.
      *
-     * @param id empty before the first record
-     * @param lastBatchSequence sequence of the last batch that was not ignored
-     * @param terms the latest, oldest first, from {@code metadata.version} 10 on
+     * @param id the cluster id, or empty before bootstrap
+     * @param lastBatchSequence the sequence of the last batch that was not ignored
+     * @param terms the latest controller terms, oldest first, recorded from {@code
+     *     metadata.version} 10 on
      */
     public record ClusterInfo(
             String id,
@@ -242,7 +248,7 @@ public record MetadataImage(
             terms = List.copyOf(terms);
         }
 
-        /** The same after a batch that was committed in {@code term}. */
+        /** Returns the state after a batch that was committed in {@code term}. */
         ClusterInfo after(long sequence, long term, long atMillis) {
             List<ControllerTerm> next = terms;
             boolean recordsTerms = !id.isEmpty() && metadataVersion() >= FeatureLevel.METADATA_0_6;
@@ -275,8 +281,9 @@ public record MetadataImage(
         }
 
         /**
-         * Of which kinds its records may be ({@link FeatureLevel#METADATA}). A cluster that is not
-         * born yet begins with all that this version knows.
+         * Returns {@code metadata.version}, which limits the records that may be written ({@link
+         * FeatureLevel#METADATA}). Before bootstrap it is the latest level that this release
+         * supports.
          */
         public int metadataVersion() {
             return featureLevels.getOrDefault(
@@ -286,7 +293,8 @@ public record MetadataImage(
     }
 
     /**
-     * What a mutating request was answered, kept for its repetition. The bytes are never changed.
+     * The stored response to a request that changed the metadata, kept for retries. The array is
+     * never modified.
      */
     @SuppressWarnings("ArrayRecordComponent")
     public record RequestResult(byte[] result, long atMillis) {

@@ -25,7 +25,7 @@ public record MirrorsImage(
         return Optional.ofNullable(links.get(name));
     }
 
-    /** The same, or RESOURCE_NOT_FOUND. */
+    /** Returns the mirror, or throws RESOURCE_NOT_FOUND. */
     public MirrorLink require(String name) {
         return link(name)
                 .orElseThrow(
@@ -53,7 +53,10 @@ public record MirrorsImage(
         return mirror + "/" + kind + "/" + key;
     }
 
-    /** '0' is the character after '/'. */
+    /**
+     * Returns the notes whose path starts with this one and a slash. '0' is the character after
+     * '/'.
+     */
     private Map<String, MirrorNote> under(String path) {
         return notes.subMap(path + "/", path + "0");
     }

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One partition.
+ * The replication state of one partition, like Kafka's {@code PartitionRegistration}. Immutable.
  *
- * @param replicas brokers that store it, the first is the preferred leader
- * @param isr in-sync replicas, a subset of {@code replicas}, never empty
- * @param elr eligible leader replicas (KIP-966), disjoint from {@code isr}
+ * @param replicas the assigned brokers. The first is the preferred leader
+ * @param isr the in-sync replicas, a subset of {@code replicas} that is never empty
+ * @param elr the eligible leader replicas (KIP-966), disjoint from {@code isr}
  * @param leader {@link #NO_LEADER} or a member of {@code isr}
- * @param leaderEpoch grows by one each time the leader changes or a replica goes
- * @param partitionEpoch grows by one with every change: what a compare-and-set is made on
- * @param adding replicas that a reassignment brings in
- * @param removing replicas that leave once the ones that stay are all in sync
- * @param unclean replicas that restarted uncleanly and were not in the ISR since: none of them
- *     leads, unless all that could lead are among them
- * @param uncleanElectionEpoch leader epoch of the last election that may have lost committed
- *     records, 0: never
+ * @param leaderEpoch increases whenever the leader changes or a replica is removed
+ * @param partitionEpoch increases by one with every change, which is a compare-and-set on it
+ * @param adding the replicas that a reassignment is adding
+ * @param removing the replicas that a reassignment removes once all target replicas are in sync
+ * @param unclean the replicas that restarted uncleanly and have not rejoined the ISR. They may have
+ *     lost records, so they are candidates only if every ISR and ELR member is among them
+ * @param uncleanElectionEpoch the leader epoch of the last election that may have lost committed
+ *     records, or 0
  * @param lateCommitEpoch the last leader epoch that may have committed records from before its
- *     previous one (replication rule 47), 0: none
- * @param lostBeforeOffset the highest inferred log start with which a replica was elected (rule
- *     48), 0: none
+ *     previous epoch, or 0. It is kept here because a restored volume cannot undo it (rule 47)
+ * @param lostBeforeOffset the highest inferred log start with which a replica was elected, or 0.
+ *     Such a start may come from lost segments, so it proves no deletion (rule 48)
  */
 public record PartitionImage(
         List<Integer> replicas,
@@ -51,7 +51,7 @@ public record PartitionImage(
         unclean = List.copyOf(unclean);
     }
 
-    /** A partition at rest: no reassignment, nothing unclean in its past. */
+    /** Creates a partition without a reassignment, unclean replicas or a past unclean election. */
     public PartitionImage(
             List<Integer> replicas,
             List<Integer> isr,
@@ -74,7 +74,7 @@ public record PartitionImage(
                 0);
     }
 
-    /** What the record says. */
+    /** Converts from the form in a metadata record. */
     public static PartitionImage of(PartitionState state) {
         return new PartitionImage(
                 state.replicas(),
@@ -91,7 +91,7 @@ public record PartitionImage(
                 state.lostBeforeOffset());
     }
 
-    /** As it stands in a record. */
+    /** Converts to the form in a metadata record. */
     public PartitionState toState() {
         return new PartitionState(
                 replicas,
@@ -117,47 +117,50 @@ public record PartitionImage(
         return leader != NO_LEADER;
     }
 
-    /** The broker that leads when all is well. */
+    /** Returns the first replica. */
     public int preferredLeader() {
         return replicas.get(0);
     }
 
-    /** Whether replicas are on their way in or out. */
+    /** Whether a reassignment is in progress. */
     public boolean isReassigning() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
 
     /**
-     * Whether a replica should be in sync and is not; one that is only being added is not missing.
+     * Whether the replica is out of sync. One that a reassignment is still adding does not count.
      */
     public boolean misses(int replica) {
         return !isr.contains(replica) && !adding.contains(replica);
     }
 
-    /** Whether one of its replicas is missing in the ISR. */
+    /** Whether a replica other than those being added is missing from the ISR. */
     public boolean isUnderReplicated() {
         return replicas.stream().anyMatch(this::misses);
     }
 
-    /** The replicas without those of a reassignment under way. */
+    /** Returns the replicas without those that a reassignment is adding. */
     public List<Integer> originalReplicas() {
         return adding.isEmpty()
                 ? replicas
                 : replicas.stream().filter(id -> !adding.contains(id)).toList();
     }
 
-    /** The replicas when the reassignment under way is done. */
+    /** Returns the replicas that remain when the reassignment completes. */
     public List<Integer> targetReplicas() {
         return replicas.stream().filter(id -> !removing.contains(id)).toList();
     }
 
-    /** Says what is wrong with this state by invariants M2 and M3, or empty if nothing is. */
+    /**
+     * Describes how this state is inconsistent, or returns empty if it is valid. It checks how the
+     * replica sets and the leader relate (invariants M2 and M3).
+     */
     public Optional<String> problem() {
-        if (replicas.isEmpty() || hasRepeated(replicas)) {
+        if (replicas.isEmpty() || hasDuplicates(replicas)) {
             return Optional.of("replicas are empty or repeated: " + replicas);
         }
         for (List<Integer> members : List.of(isr, elr, adding, removing, unclean)) {
-            if (hasRepeated(members) || !replicas.containsAll(members)) {
+            if (hasDuplicates(members) || !replicas.containsAll(members)) {
                 return Optional.of("members repeated or not of " + replicas + ": " + this);
             }
         }
@@ -180,8 +183,8 @@ public record PartitionImage(
         if (!Collections.disjoint(elr, unclean)) {
             return Optional.of("eligible although unclean: elr=" + elr + " unclean=" + unclean);
         }
-        boolean last = isr.size() == 1 && !hasLeader();
-        if (!last && !Collections.disjoint(isr, unclean)) {
+        boolean leaderlessLastMember = isr.size() == 1 && !hasLeader();
+        if (!leaderlessLastMember && !Collections.disjoint(isr, unclean)) {
             return Optional.of("in sync although unclean: isr=" + isr + " unclean=" + unclean);
         }
         if (uncleanElectionEpoch > leaderEpoch) {
@@ -193,8 +196,11 @@ public record PartitionImage(
         return Optional.empty();
     }
 
-    /** The lists are as short as a replication factor. */
-    private static boolean hasRepeated(List<Integer> members) {
+    /**
+     * Whether an id occurs twice. Quadratic time is fine for lists as short as a replication
+     * factor.
+     */
+    private static boolean hasDuplicates(List<Integer> members) {
         for (int i = 1; i < members.size(); i++) {
             if (members.subList(0, i).contains(members.get(i))) {
                 return true;

@@ -6,13 +6,14 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Facts about all partitions that would otherwise take a scan (ADR 81). A function of the image's
- * topics: never stored or sent, and updated at the cost of the partitions that change.
+ * Totals and indexes over all partitions that would otherwise take a scan (ADR 81). They are
+ * derived from the image's topics, and never stored or sent. An update costs time proportional to
+ * the changed partitions.
  *
  * @param configBytes the estimated heap of the topics' configs
- * @param loads by broker id; absent: the broker has no replica
- * @param displaced by topic name, the partitions that their preferred leader does not lead, in
- *     order. This includes those without a leader. Absent: the topic has none.
+ * @param loads the load by broker id, without brokers that have no replica
+ * @param displaced the sorted indexes, by topic name, of the partitions that their preferred leader
+ *     does not lead, including those without a leader. Topics with none are left out
  */
 public record PartitionSummary(
         int partitionCount,

@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/** Partitions with an explicit assignment, at one bit each. Immutable. */
+/**
+ * The partitions that the balancer must not move, such as those with a manual assignment, at one
+ * bit each. Immutable.
+ */
 public final class PinnedPartitions {
 
     static final PinnedPartitions NONE = new PinnedPartitions(TreePMap.empty());
 
-    /** No set is empty, or changed once it is here. */
+    /** The bit sets are never empty, and never modified once they are in the map. */
     private final PSortedMap<UUID, BitSet> byTopic;
 
     private PinnedPartitions(PSortedMap<UUID, BitSet> byTopic) {

@@ -12,32 +12,32 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The quotas of clients. As long as nothing changes it is the same object.
+ * The client quotas. Images share one instance until a quota changes.
  *
- * @param byEntity values by name; nobody has an empty map
+ * @param byEntity each entity's values by name, never an empty map
  */
 public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> byEntity) {
 
     public static final QuotasImage EMPTY = new QuotasImage(TreePMap.empty());
 
     /**
-     * What holds for a client.
+     * The quota that applies to a client.
      *
-     * @param payer all clients that are this one have so much together
+     * @param payer the entity that is charged. All clients that map to it share the rate
      */
     public record Limit(QuotaEntity payer, double rate) {}
 
-    /** Whether nobody has any: then there is nothing to look up. */
+    /** Whether no quota is set, so that callers can skip the lookup. */
     public boolean isEmpty() {
         return byEntity.isEmpty();
     }
 
-    /** What was set for just this one: values by name. */
+    /** Returns the values, by name, that are set for exactly this entity. */
     public Map<String, Double> of(QuotaEntity entity) {
         return byEntity.getOrDefault(entity, TreePMap.empty());
     }
 
-    /** All of them, by entity, then name. */
+    /** Returns all quotas, ordered by entity and then by name. */
     public Stream<Quota> quotas() {
         return byEntity.entrySet().stream()
                 .flatMap(
@@ -52,8 +52,9 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
     }
 
     /**
-     * The one quota that counts for a client, if there is any. Kafka's order: that of its user and
-     * client id, of its user, of its client id; in each of them a name before the default.
+     * Returns the quota that applies to a client, if any, by Kafka's precedence: the user's quotas,
+     * then the default user's, then those for a client id alone. For a user, a quota with a client
+     * id comes before one without. A named client id comes before the default.
      */
     public Optional<Limit> limit(QuotaKind kind, String user, String clientId) {
         for (String owner : List.of(user, QuotaEntity.DEFAULT)) {
@@ -61,7 +62,7 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
             Optional<Limit> limit =
                     ofClient(kind, of, clientId)
                             .or(() -> rate(kind, new QuotaEntity(of, Optional.empty())))
-                            .map(found -> paidBy(Optional.of(user), found));
+                            .map(found -> chargedTo(Optional.of(user), found));
             if (limit.isPresent()) {
                 return limit;
             }
@@ -76,7 +77,7 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
                 .map(found -> new Limit(new QuotaEntity(user, id), found.rate()));
     }
 
-    private static Limit paidBy(Optional<String> user, Limit found) {
+    private static Limit chargedTo(Optional<String> user, Limit found) {
         return new Limit(new QuotaEntity(user, found.payer().clientId()), found.rate());
     }
 
@@ -86,7 +87,7 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
                 .map(rate -> new Limit(entity, rate));
     }
 
-    /** The same one if nothing is different by the record. */
+    /** Applies the record. Returns this instance if it changes nothing. */
     QuotasImage with(QuotaChanged record) {
         PSortedMap<String, Double> old = byEntity.getOrDefault(record.entity(), TreePMap.empty());
         PSortedMap<String, Double> changed =
@@ -102,7 +103,7 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
                         : byEntity.plus(record.entity(), changed));
     }
 
-    /** The records that rebuild it. */
+    /** Returns the snapshot records for these quotas. */
     Stream<QuotaChanged> toRecords() {
         return quotas().map(
                         quota ->

@@ -47,7 +47,10 @@ public record StaticRetention(long millis, long bytes) {
         return BUILT_IN.overriddenBy(configs, PREFIX);
     }
 
-    /** Of every broker, also of one that a restore has recorded and that is yet to register. */
+    /**
+     * Returns every broker's retention, including that of a broker that a restore has recorded and
+     * that has not registered yet.
+     */
     public static NavigableMap<Integer, StaticRetention> byBroker(MetadataImage image) {
         NavigableMap<Integer, StaticRetention> all = new TreeMap<>();
         image.replicaHosts().forEach(broker -> all.put(broker.id(), BUILT_IN));
@@ -62,7 +65,7 @@ public record StaticRetention(long millis, long bytes) {
         return all;
     }
 
-    /** The same with the limits that these dynamic settings have. */
+    /** Returns a copy in which these dynamic settings override the limits. */
     public StaticRetention overriddenBy(Map<String, String> settings) {
         return overriddenBy(settings, "");
     }
@@ -81,7 +84,7 @@ public record StaticRetention(long millis, long bytes) {
         }
     }
 
-    /** Keeps every record that either keeps. */
+    /** Returns the retention that keeps every record that either of the two keeps. */
     public StaticRetention longest(StaticRetention other) {
         return new StaticRetention(larger(millis, other.millis), larger(bytes, other.bytes));
     }

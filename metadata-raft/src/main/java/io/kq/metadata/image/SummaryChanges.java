@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.pcollections.PSortedMap;
 
 /**
- * Updates a {@link PartitionSummary} at the cost of the partitions that change. It collects the
- * changes of one batch, so that each entry of the persistent maps is replaced only once.
+ * Updates a {@link PartitionSummary} in time proportional to the changed partitions. It collects
+ * the changes of one batch, so that each entry of the persistent maps is replaced only once.
  */
 final class SummaryChanges {
 
@@ -34,7 +34,7 @@ final class SummaryChanges {
         this.configBytes = before.configBytes();
     }
 
-    /** The topic has these new partitions, numbered from {@code firstIndex}. */
+    /** Adds a topic's new partitions, numbered from {@code firstIndex}. */
     void add(String topic, int firstIndex, List<PartitionImage> partitions) {
         partitionCount += partitions.size();
         for (int i = 0; i < partitions.size(); i++) {
@@ -58,7 +58,7 @@ final class SummaryChanges {
         }
     }
 
-    /** The topic is deleted, and these were all of its partitions. */
+    /** Removes a deleted topic, given all of its partitions. */
     void removeTopic(String topic, List<PartitionImage> partitions) {
         partitionCount -= partitions.size();
         partitions.forEach(partition -> count(partition.replicas(), -1));
@@ -81,7 +81,7 @@ final class SummaryChanges {
         return new PartitionSummary(partitionCount, configBytes, nextLoads(), nextDisplaced());
     }
 
-    /** Apply is total, so it also takes a record without replicas. */
+    /** Tolerates a partition without replicas, because applying a record must never throw. */
     private static boolean isDisplaced(PartitionImage partition) {
         return partition.replicas().isEmpty() || partition.leader() != partition.preferredLeader();
     }

@@ -16,15 +16,15 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
- * The state of tiered storage. It is apart from the topics, so that an upload changes no partition
- * epoch and wakes no client that watches the metadata.
+ * The state of tiered storage. It is kept apart from the topics, so that an upload changes no
+ * partition epoch and wakes no client that watches the metadata.
  *
- * @param pointers of the partitions of tiered topics, once their leaders have committed one
- * @param tombstones tiers that have ended, and whose objects may still exist
- * @param claim identifies the cluster's store; empty until it is first used
+ * @param pointers the tier pointer of each partition whose leader has committed one
+ * @param tombstones the tiers that have ended, and whose objects may still exist
+ * @param claim identifies the cluster's object store, and is empty until that is first used
  * @param formerlyCompacted the ids of topics whose compaction was turned off, or is set only by a
  *     broker's own settings
- * @param restored by topic id; it outlasts the topic's tier
+ * @param restored the facts about restored topics by topic id, which outlast a topic's tier
  */
 public record TiersImage(
         PSortedMap<TopicIdPartition, TierPointer> pointers,
@@ -47,7 +47,7 @@ public record TiersImage(
         return pointers.isEmpty() ? Optional.empty() : Optional.ofNullable(pointers.get(partition));
     }
 
-    /** The present tier of a topic; empty until one of its partitions has a pointer. */
+    /** Returns a topic's current tier, which is empty until one of its partitions has a pointer. */
     public Optional<TierId> tierOf(UUID topicId) {
         return Optional.ofNullable(pointers.ceilingEntry(new TopicIdPartition(topicId, 0)))
                 .filter(first -> first.getKey().topicId().equals(topicId))
@@ -64,14 +64,14 @@ public record TiersImage(
                 new TopicIdPartition(topicId, 0), new TopicIdPartition(topicId, Integer.MAX_VALUE));
     }
 
-    /** Whether a topic needs the tier's objects, or a deleted one that can be restored. */
+    /** Whether a live topic, or a deleted one that can be restored, needs the tier's objects. */
     public boolean isInUse(TierId tier) {
         return tierOf(tier.topicId()).equals(Optional.of(tier))
                 || refersTo(tier, pointers)
                 || refersTo(tier, kept.pointers());
     }
 
-    /** Looks at one pointer of each topic. */
+    /** Whether a topic's pointers refer to the tier. It checks one pointer of each topic. */
     private static boolean refersTo(TierId tier, PSortedMap<TopicIdPartition, TierPointer> all) {
         Map.Entry<TopicIdPartition, TierPointer> first = all.isEmpty() ? null : all.firstEntry();
         while (first != null) {
@@ -84,7 +84,7 @@ public record TiersImage(
         return false;
     }
 
-    /** The same after a fact that fits the topics. */
+    /** Applies a fact, which the caller has checked against the topics. */
     public TiersImage with(TierFact fact) {
         return fact.accept(
                 new TierFact.Visitor<TiersImage>() {
@@ -181,7 +181,7 @@ public record TiersImage(
         return next;
     }
 
-    /** The same with a tombstone in place of the topic's pointers, if it has any. */
+    /** Returns a copy with a tombstone in place of the topic's pointers, if it has any. */
     TiersImage withoutTierOf(UUID topicId) {
         Optional<TierId> tier = tierOf(topicId);
         if (tier.isEmpty()) {
@@ -197,7 +197,7 @@ public record TiersImage(
                 restored);
     }
 
-    /** The same after a topic's deletion. */
+    /** Returns the state after a topic's deletion. */
     TiersImage withoutTopic(UUID topicId) {
         TiersImage ended = withoutTierOf(topicId);
         return new TiersImage(
@@ -209,7 +209,7 @@ public record TiersImage(
                 restored.minus(topicId));
     }
 
-    /** The records that rebuild it, after those of the topics. */
+    /** Returns the snapshot records, which must follow those of the topics. */
     Stream<TierChanged> toRecords() {
         Stream<TierFact> ofTopics =
                 Stream.concat(

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One topic.
+ * One topic with its partitions and configs. Immutable.
  *
- * @param partitions by index, from 0 without gaps
- * @param configs only what was set for this topic, sorted by key
- * @param defaultMinIsr a copy of {@link BrokerConfigsImage#defaultMinIsr}, so that its change is a
- *     change of each topic
- * @param mirror present if it is or was the copy of another cluster's topic
+ * @param partitions the partitions by index, from 0 without gaps
+ * @param configs the configs that were set for this topic, sorted by key, without defaults
+ * @param defaultMinIsr a copy of {@link BrokerConfigsImage#defaultMinIsr}, so that a change of it
+ *     shows as a change of each topic
+ * @param mirror present if the topic is or was the copy of another cluster's topic
  */
 public record TopicImage(
         UUID id,
@@ -64,14 +64,16 @@ public record TopicImage(
         this(id, name, partitions, configs, internal, createdAtMillis, MinIsr.NO_DEFAULT);
     }
 
-    /** The smallest ISR that commits, of a partition with as many replicas as most have. */
+    /**
+     * Returns the effective {@code min.insync.replicas} for the topic's {@link #replicationFactor}.
+     */
     public int minIsr() {
         return MinIsr.of(configs, defaultMinIsr, replicationFactor());
     }
 
     /**
-     * The smallest ISR that commits in this partition: each follows its own replicas, since some of
-     * a topic may have been given more or fewer.
+     * Returns the effective {@code min.insync.replicas} of this partition. It depends on the
+     * partition's own replica count, which a reassignment may have changed.
      */
     public int minIsr(PartitionImage partition) {
         return MinIsr.of(configs, defaultMinIsr, partition.originalReplicas().size());
@@ -82,19 +84,19 @@ public record TopicImage(
         return Boolean.parseBoolean(configs.get(TopicConfig.REMOTE_STORAGE_ENABLE.key()));
     }
 
-    /** The same with other partitions. */
+    /** Returns a copy with these partitions. */
     public TopicImage withPartitions(List<PartitionImage> changed) {
         return new TopicImage(
                 id, name, changed, configs, internal, createdAtMillis, defaultMinIsr, mirror);
     }
 
-    /** The same with other settings. */
+    /** Returns a copy with these configs. */
     TopicImage withConfigs(Map<String, String> changed) {
         return new TopicImage(
                 id, name, partitions, changed, internal, createdAtMillis, defaultMinIsr, mirror);
     }
 
-    /** The same in a cluster with another default. */
+    /** Returns a copy with this cluster-wide default for {@code min.insync.replicas}. */
     public TopicImage withDefaultMinIsr(int changed) {
         return new TopicImage(
                 id, name, partitions, configs, internal, createdAtMillis, changed, mirror);
@@ -118,8 +120,8 @@ public record TopicImage(
     }
 
     /**
-     * Replicas of partition 0, without those that a reassignment brings in: all partitions are made
-     * with as many.
+     * Returns the replica count of partition 0, without replicas that a reassignment is adding. New
+     * partitions get this many.
      */
     public int replicationFactor() {
         return partitions.isEmpty() ? 0 : partitions.get(0).originalReplicas().size();

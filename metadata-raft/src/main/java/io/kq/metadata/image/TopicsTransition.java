@@ -20,11 +20,11 @@ import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 
 /**
- * The topics' half of {@link ImageTransition}. Each method answers whether it had an effect.
+ * The part of {@link ImageTransition} that applies topic and partition records. Each method that
+ * applies a record returns whether it had an effect.
  *
- * <p>Invariants: no leader epoch falls (M4), and each topic has one id (M7). They hold for any
- * records, because a record that would break them has no effect. So no log can fail them in a
- * replay.
+ * <p>A leader epoch never decreases (invariant M4), and each topic has one id (M7). A record that
+ * would break either has no effect, so no log can fail these assertions when it is replayed.
  */
 final class TopicsTransition {
 
@@ -35,10 +35,10 @@ final class TopicsTransition {
     private int defaultMinIsr;
 
     /**
-     * Partitions of topics that this batch changes, by topic name: copied once however many of them
-     * change. Invariant: the name is in {@link #topics}.
+     * Mutable partition lists by topic name, so that a list is copied once per batch however many
+     * partitions change. Every name is also in {@link #topics}.
      */
-    private final Map<String, List<PartitionImage>> openPartitions = new TreeMap<>();
+    private final Map<String, List<PartitionImage>> editedPartitions = new TreeMap<>();
 
     private final Set<String> touched = new TreeSet<>();
     private final Set<UUID> removed = new TreeSet<>();
@@ -79,7 +79,7 @@ final class TopicsTransition {
         if (topic == null) {
             return false;
         }
-        List<PartitionImage> partitions = open(topic);
+        List<PartitionImage> partitions = editablePartitions(topic);
         if (record.partition() < 0 || record.partition() >= partitions.size()) {
             return false;
         }
@@ -100,7 +100,7 @@ final class TopicsTransition {
         if (topic == null || record.partitions().isEmpty()) {
             return false;
         }
-        List<PartitionImage> partitions = open(topic);
+        List<PartitionImage> partitions = editablePartitions(topic);
         if (record.firstPartition() != partitions.size()) {
             return false;
         }
@@ -117,9 +117,9 @@ final class TopicsTransition {
             return false;
         }
         touched.add(topic.name());
-        summary.removeTopic(topic.name(), open(topic));
+        summary.removeTopic(topic.name(), editablePartitions(topic));
         summary.replaceConfigs(topic.configs(), Map.of());
-        openPartitions.remove(topic.name());
+        editedPartitions.remove(topic.name());
         topics = topics.minus(topic.name());
         names = names.minus(id);
         removed.add(id);
@@ -163,9 +163,11 @@ final class TopicsTransition {
         }
     }
 
-    /** Puts the changed partitions in their topics; nothing is changed after it. */
+    /**
+     * Writes the changed partition lists back to their topics. No record may be applied afterwards.
+     */
     void finish() {
-        openPartitions.forEach(
+        editedPartitions.forEach(
                 (name, partitions) -> {
                     TopicImage topic = topics.get(name);
                     if (topic != null) {
@@ -209,21 +211,21 @@ final class TopicsTransition {
     }
 
     Set<UUID> removed() {
-        Set<UUID> gone = new TreeSet<>(removed);
-        gone.removeIf(id -> !before.topicNames().containsKey(id));
-        return gone;
+        Set<UUID> deleted = new TreeSet<>(removed);
+        deleted.removeIf(id -> !before.topicNames().containsKey(id));
+        return deleted;
     }
 
     private static List<PartitionImage> images(List<PartitionState> states) {
         return states.stream().map(PartitionImage::of).toList();
     }
 
-    private List<PartitionImage> open(TopicImage topic) {
-        return openPartitions.computeIfAbsent(
+    private List<PartitionImage> editablePartitions(TopicImage topic) {
+        return editedPartitions.computeIfAbsent(
                 topic.name(), name -> new ArrayList<>(topic.partitions()));
     }
 
-    /** Ends the tiers of all topics that are not tiered. */
+    /** Ends the tiers that exist only for the backup: those of all topics that are not tiered. */
     TiersImage withoutBackups(TiersImage tiers) {
         TiersImage left = tiers;
         for (TopicImage topic : topics.values()) {

@@ -28,12 +28,12 @@ public record UsersImage(
     public static final UsersImage EMPTY =
             new UsersImage(TreePMap.empty(), Optional.empty(), TreePMap.empty());
 
-    /** The user's credentials, by mechanism; empty: there is no such user. */
+    /** Returns the user's credentials by mechanism, which are empty for an unknown user. */
     public Map<ScramMechanism, ScramCredential> of(String user) {
         return byName.getOrDefault(user, TreePMap.empty());
     }
 
-    /** The same object if the record changes nothing. */
+    /** Applies the record. Returns this instance if it changes nothing. */
     UsersImage with(ScramCredentialChanged record) {
         PSortedMap<ScramMechanism, ScramCredential> old =
                 byName.getOrDefault(record.user(), TreePMap.empty());
@@ -66,7 +66,7 @@ public record UsersImage(
         return last != null && issuedAtMillis <= last.issuedAtMillis();
     }
 
-    /** The records that rebuild it. */
+    /** Returns the snapshot records for the decoy secret and the credentials. */
     Stream<MetadataRecord> toRecords() {
         return Stream.concat(decoySecret.stream().map(DecoySecretCreated::new), credentials());
     }

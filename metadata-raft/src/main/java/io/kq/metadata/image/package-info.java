@@ -1,8 +1,9 @@
 /**
- * The agreed state as immutable values, and what changed between two of them. Entry types: {@link
- * io.kq.metadata.image.MetadataImage}, {@link io.kq.metadata.image.MetadataDelta}. Any thread; no
- * time, no chance, no I/O. May call {@code protocol}, {@code metadata.record} and {@code
- * runtime.Invariant}.
+ * The committed cluster metadata as immutable images, and the deltas between them. The entry points
+ * are {@link io.kq.metadata.image.MetadataImage} and {@link io.kq.metadata.image.MetadataDelta}.
+ * Any thread may read an image. The package uses no clock, randomness or I/O, so every node builds
+ * the same image from the same log. It may import {@code protocol}, {@code metadata.record} and
+ * {@code runtime.Invariant}.
  */
 @NullMarked
 package io.kq.metadata.image;

@@ -38,7 +38,7 @@ class AclsTransitionTest {
     }
 
     @Test
-    void imageAnswersByItsRules() {
+    void imageAuthorizesByItsAcls() {
         assertThat(empty.acls()).isSameAs(AclRules.NONE);
         assertThat(reading.acls().allows(ALICE, AclOperation.READ, ResourceType.TOPIC, "orders"))
                 .isTrue();
@@ -60,7 +60,7 @@ class AclsTransitionTest {
     }
 
     @Test
-    void whatIsThereOrGoneAlreadyHasNoEffect() {
+    void duplicateCreationOrDeletionHasNoEffect() {
         assertThat(apply(reading, new AclCreated(READ)).after().acls()).isSameAs(reading.acls());
         for (MetadataRecord idle : List.of(new AclCreated(READ), new AclDeleted(WRITE))) {
             assertThatThrownBy(() -> ImageTransition.applyStrictly(reading, List.of(idle)))
@@ -69,7 +69,7 @@ class AclsTransitionTest {
     }
 
     @Test
-    void snapshotHoldsTheRulesAndOneWithoutAnyIsRead() {
+    void snapshotRoundTripsWithAndWithoutAcls() {
         for (MetadataImage image : List.of(empty, reading)) {
             List<MetadataRecord> records = new ArrayList<>();
             ImageRecords.of(image).forEachRemaining(records::add);

@@ -60,7 +60,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void batchOfAnotherTermMovesNothingButThePlace() {
+    void batchOfAnotherTermAdvancesOnlyTheLogPosition() {
         MetadataDelta delta =
                 ImageTransition.apply(image, batch(image, 4, new TopicDeleted(TOPIC)), 9, 5);
         assertThat(delta.isEmpty()).isTrue();
@@ -68,7 +68,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void batchThatDoesNotFollowTheLastOneMovesNothingButThePlace() {
+    void outOfSequenceBatchAdvancesOnlyTheLogPosition() {
         MetadataImage next = apply(image, new NoOp()).after();
         var old = batch(image, 1, new TopicDeleted(TOPIC));
         assertThat(ImageTransition.isIgnored(next, old, 1)).isTrue();
@@ -76,7 +76,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void appliedBatchIsTheLastOneFromThenOn() {
+    void appliedBatchAdvancesTheBatchSequence() {
         MetadataImage after = apply(image, new NoOp()).after();
         assertThat(after.cluster().lastBatchSequence())
                 .isEqualTo(image.cluster().lastBatchSequence() + 1);
@@ -146,7 +146,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void partitionsAreAddedBehindThoseThatAreThere() {
+    void addedPartitionsMustFollowTheExistingOnes() {
         PartitionState state = new PartitionState(List.of(1), List.of(1), List.of(), 1, 0, 0);
         MetadataDelta delta =
                 apply(
@@ -161,7 +161,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void coordinatorsAreOfTheNewestTermAlsoInASnapshot() {
+    void coordinatorOfTheNewestTermWinsAndSurvivesASnapshot() {
         List<Voter> founders = List.of(new Voter(1, new UUID(1, 1), "kq-1", 9093));
         MetadataImage changed =
                 apply(
@@ -184,7 +184,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void votersAreOfTheNewestVersionAlsoInASnapshot() {
+    void newestVoterSetWinsAndSurvivesASnapshot() {
         VoterSet second = new VoterSet(2, List.of(new Voter(1, new UUID(1, 1), "kq-1", 9093)));
         MetadataImage changed = apply(image, new VotersChanged(second)).after();
         assertThat(changed.voters()).isEqualTo(second);
@@ -293,7 +293,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void forgottenRequestsAreGone() {
+    void expiredRequestsAreRemoved() {
         UUID kept = new UUID(1, 1);
         UUID expired = new UUID(1, 2);
         MetadataImage after =
@@ -307,7 +307,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void imageComesBackFromItsRecords() {
+    void imageIsRestoredFromItsRecords() {
         MetadataImage full =
                 apply(
                                 image,
@@ -329,7 +329,7 @@ class ImageTransitionTest {
     }
 
     @Test
-    void settingsOfABrokerLeaveWithItAndThoseOfAllStay() {
+    void unregisteringRemovesABrokersConfigsButNotTheClusterDefaults() {
         MetadataImage set =
                 apply(
                                 image,

@@ -44,7 +44,7 @@ class MetadataDeltaTest {
     }
 
     @Test
-    void changesAfterEachOtherAreTheDifferenceOfTheirImages() {
+    void mergedDeltasEqualTheDifferenceOfTheirImages() {
         for (int seed = 0; seed < RUNS; seed++) {
             Random random = new Random(seed);
             MetadataDelta all = Images.apply(image, any(random));
@@ -58,7 +58,7 @@ class MetadataDeltaTest {
     }
 
     @Test
-    void whatCameAndWentHasNotChanged() {
+    void entryCreatedAndThenRemovedIsNotInTheMergedDelta() {
         UUID id = new UUID(0, 7);
         MetadataDelta made = Images.apply(image, topic(id, "short-lived", 1, 0));
         MetadataDelta gone = Images.apply(made.after(), new TopicDeleted(id));

@@ -39,7 +39,7 @@ class QuotasImageTest {
     }
 
     @Test
-    void theMostSpecialQuotaCounts() {
+    void mostSpecificQuotaApplies() {
         QuotasImage quotas = QuotasImage.EMPTY;
         assertThat(quotas.limit(PRODUCER_BYTE_RATE, "alice", "app")).isEmpty();
         for (int i = 0; i < RISING.size(); i++) {
@@ -53,7 +53,7 @@ class QuotasImageTest {
     }
 
     @Test
-    void whoIsMeantByADefaultPaysAlone() {
+    void defaultQuotaIsChargedPerUserOrClient() {
         QuotasImage each = QuotasImage.EMPTY.with(set(entity(EACH, null), 7));
         assertThat(each.limit(PRODUCER_BYTE_RATE, "alice", "app"))
                 .contains(new Limit(entity("alice", null), 7));
@@ -69,7 +69,7 @@ class QuotasImageTest {
     }
 
     @Test
-    void isMadeAnewFromItsRecordsAndLeavesNothingBehind() {
+    void isRestoredFromItsRecordsAndKeepsNoEmptyEntries() {
         MetadataImage image = MetadataImage.EMPTY;
         List<MetadataRecord> records =
                 RISING.stream().<MetadataRecord>map(entity -> set(entity, 5)).toList();
