@@ -1,13 +1,15 @@
 package io.kq.metadata.publish;
 
-/** Told who controls. Called on the publisher's loop. */
+/**
+ * Notified when the active controller changes. Called on the {@link ImagePublisher}'s event loop.
+ */
 @FunctionalInterface
 public interface ControllerListener {
 
     /**
-     * The controller changed.
+     * Reports the active controller.
      *
-     * @param nodeId -1: none known
+     * @param nodeId its node id, or -1 if none is known
      */
     void onController(int nodeId, long term);
 }

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * An image in parts, shared by the followers that are loading it. The first follower to reach a
- * part encodes it. Feed loop only.
+ * A snapshot of an image, encoded in parts and shared by the followers that are loading it. A part
+ * is encoded when the first follower reaches it. Used only on the feed's event loop.
  */
 final class EncodedImage {
 
@@ -37,7 +37,7 @@ final class EncodedImage {
         return term;
     }
 
-    /** Part {@code number}; the caller has read the parts before it, and none was the last. */
+    /** Returns a part. Parts must be read in order, and not beyond the last. */
     byte[] part(int number) {
         if (number == parts.size()) {
             parts.add(encodeNext());

@@ -4,16 +4,18 @@ import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import java.util.List;
 
-/** What a feed sends, in the order of the log. */
+/** One message of the metadata feed from a voter to a follower. Items arrive in log order. */
 public sealed interface FeedItem {
 
-    /** Of the last entry that the item includes; of a heartbeat: that the sender has applied. */
+    /**
+     * The index of the last log entry in the item or, for a heartbeat, the sender's applied index.
+     */
     long index();
 
-    /** Term of that entry. */
+    /** The term of the entry at {@link #index}. */
     long term();
 
-    /** The active controller as the sender knows it, -1: none. */
+    /** The node id of the active controller as the sender knows it, or -1 if none. */
     int controllerId();
 
     /** The controller's term. */
@@ -32,8 +34,8 @@ public sealed interface FeedItem {
     }
 
     /**
-     * Records that rebuild the image at {@link #index}, in parts: the image counts from the part
-     * with {@code last} on.
+     * One part of a snapshot of the image at {@link #index}. The snapshot takes effect with the
+     * part that has {@code last} set.
      */
     record ImagePart(
             long index,
@@ -53,7 +55,7 @@ public sealed interface FeedItem {
         }
     }
 
-    /** One entry. */
+    /** One entry of the metadata log. */
     record Batch(long index, long term, int controllerId, long controllerTerm, MetadataBatch batch)
             implements FeedItem {
         @Override
@@ -62,7 +64,10 @@ public sealed interface FeedItem {
         }
     }
 
-    /** The sender lives; sent at once when the controller changed. */
+    /**
+     * Shows that the sender is alive. It is sent periodically, and at once when the controller
+     * changes.
+     */
     record Heartbeat(long index, long term, int controllerId, long controllerTerm)
             implements FeedItem {
         @Override

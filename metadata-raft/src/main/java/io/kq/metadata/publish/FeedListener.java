@@ -1,18 +1,18 @@
 package io.kq.metadata.publish;
 
-/** A follower's end of a feed: implemented over the transport. Called on the feed's thread. */
+/** The transport to one follower of a feed. Called on the feed's event loop. */
 public interface FeedListener {
 
     /**
-     * Whether the transport takes another item without keeping it in memory for long. While false
-     * nothing is sent and nothing is queued; a follower that falls behind the feed's ring gets the
-     * image. Any thread.
+     * Whether the transport can take another frame without buffering it for long. While it cannot,
+     * nothing is sent or queued, and a follower that falls behind the retained batches gets a
+     * snapshot. Any thread may call it.
      */
     boolean isReady();
 
-    /** The next item. Never blocks. */
+    /** Sends the next frame. It must not block. */
     void onFrame(FeedFrame frame);
 
-    /** The node stops: nothing follows. */
+    /** Ends the feed, because this node is stopping. */
     void onEnd();
 }

@@ -9,10 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The newest batches, for followers that are only a little behind. Bounded. Any thread. */
+/**
+ * The most recent batches, so that a follower that is only a little behind needs no snapshot. It is
+ * limited by count and by size. Thread-safe.
+ */
 final class FeedRing {
 
-    /** A batch at its place in the log. */
+    /** A batch with its log index and term. */
     static final class Entry {
         private final long index;
         private final long term;
@@ -37,7 +40,10 @@ final class FeedRing {
             return batch;
         }
 
-        /** Encoded when the first follower needs it. Feed loop only. */
+        /**
+         * Returns the batch, which is encoded when the first follower needs it. Feed event loop
+         * only.
+         */
         byte[] encoded(FeedEncoder encoder) {
             if (encoded == null) {
                 encoded = encoder.batch(batch);
@@ -46,7 +52,7 @@ final class FeedRing {
         }
     }
 
-    private static final int PER_READ_MAX = 64;
+    private static final int ENTRIES_PER_READ_MAX = 64;
 
     private final int countMax;
     private final long bytesMax;
@@ -56,7 +62,7 @@ final class FeedRing {
 
     private long bytes;
 
-    /** All batches after this index, and before the newest, are here. Guarded by this. */
+    /** The ring holds every batch after this index. Guarded by this. */
     private long completeAfter = -1;
 
     FeedRing(int countMax, long bytesMax) {
@@ -74,24 +80,27 @@ final class FeedRing {
         }
     }
 
-    /** The image was replaced by one at {@code index}: what led there is not known. */
+    /** Empties the ring after a snapshot at {@code index} has replaced the image. */
     synchronized void restart(long index) {
         entries.clear();
         bytes = 0;
         completeAfter = index;
     }
 
-    /** Whether all batches after {@code index} are here. */
+    /** Whether the ring holds every batch after {@code index}. */
     synchronized boolean continues(long index) {
         return index >= completeAfter;
     }
 
-    /** The next batches after {@code index}; empty: they are gone, the image must be sent. */
+    /**
+     * Returns the next batches after {@code index}, or empty if some were evicted and the follower
+     * needs a snapshot.
+     */
     synchronized Optional<List<Entry>> after(long index) {
         if (!continues(index)) {
             return Optional.empty();
         }
-        // From the newest back: who reads is seldom far behind.
+        // Search from the newest entry, because followers are seldom far behind.
         Deque<Entry> next = new ArrayDeque<>();
         Iterator<Entry> newestFirst = entries.descendingIterator();
         while (newestFirst.hasNext()) {
@@ -100,7 +109,7 @@ final class FeedRing {
                 break;
             }
             next.addFirst(entry);
-            if (next.size() > PER_READ_MAX) {
+            if (next.size() > ENTRIES_PER_READ_MAX) {
                 next.removeLast();
             }
         }

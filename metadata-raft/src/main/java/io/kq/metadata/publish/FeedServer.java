@@ -12,13 +12,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's feed. Followers pull: each has a place in the ring, and is sent to only while its
- * transport is ready, so that a slow one costs no memory. Items are sent on one loop. Each batch
- * and image is encoded once, however many followers get it.
+ * Streams a voter's committed metadata to its followers, the nodes that are not voters. A follower
+ * gets the batches after its index if the {@link FeedRing} still has them, and otherwise a snapshot
+ * first.
+ *
+ * <p>All sending happens on one event loop, and only while the follower's transport is ready, so
+ * nothing is queued for a slow follower. Each batch and snapshot is encoded once, however many
+ * followers get it.
  */
 public final class FeedServer implements MetadataFeed, AutoCloseable {
 
-    private static final Duration HEARTBEAT = Duration.ofMillis(500);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
     private static final int RING_COUNT_MAX = 10_000;
     private static final long RING_BYTES_MAX = 16L << 20;
     private static final byte[] NO_PAYLOAD = {};
@@ -27,12 +31,12 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
     private final FeedEncoder encoder;
     private final FeedRing ring;
 
-    /** With all batches that are in the ring. Written by whoever applies. */
+    /** The latest applied image. The applying thread writes it after it has updated the ring. */
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
-    private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicBoolean wakeUpPending = new AtomicBoolean();
 
-    /** Loop only, like all that follows. */
+    /** This and the following fields are used only on the event loop. */
     private final Set<Follower> followers = new LinkedHashSet<>();
 
     /** The image that followers most recently began to load, until none is loading it. */
@@ -52,21 +56,26 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         scheduleHeartbeat();
     }
 
-    /** A batch was applied and made {@code after}. One thread at a time. */
+    /**
+     * Adds an applied batch, whose result is {@code after}. Only one thread at a time may call it.
+     */
     public void onApplied(MetadataImage after, MetadataBatch batch) {
         ring.add(new FeedRing.Entry(after.index(), after.term(), batch));
         image = after;
         wake();
     }
 
-    /** The image was replaced. The same thread. */
+    /** Replaces the image by a snapshot. Call it on the thread that calls {@link #onApplied}. */
     public void onImageReplaced(MetadataImage after) {
         ring.restart(after.index());
         image = after;
         wake();
     }
 
-    /** Who controls; followers are told at once. Any thread. */
+    /**
+     * Reports the active controller. A change is sent to the followers at once. Any thread may call
+     * it.
+     */
     public void onController(int nodeId, long term) {
         loop.submit(
                 () -> {
@@ -90,7 +99,7 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         return follower;
     }
 
-    /** Tells all followers that nothing more comes. The loop belongs to whoever made it. */
+    /** Ends the feeds of all followers. The event loop is left for its owner to close. */
     @Override
     public void close() {
         loop.submit(
@@ -102,10 +111,10 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
     }
 
     private void wake() {
-        if (woken.compareAndSet(false, true)) {
+        if (wakeUpPending.compareAndSet(false, true)) {
             loop.submit(
                     () -> {
-                        woken.set(false);
+                        wakeUpPending.set(false);
                         List.copyOf(followers).forEach(Follower::pump);
                     });
         }
@@ -113,7 +122,7 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
 
     private void scheduleHeartbeat() {
         loop.schedule(
-                HEARTBEAT,
+                HEARTBEAT_INTERVAL,
                 () -> {
                     heartbeatAll();
                     scheduleHeartbeat();
@@ -124,7 +133,7 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         List.copyOf(followers).forEach(Follower::heartbeat);
     }
 
-    /** An image that the ring continues. */
+    /** Returns the shared snapshot, or a new one if the ring no longer has the batches after it. */
     private EncodedImage imageToSend() {
         EncodedImage shared = sharedImage;
         if (shared == null || !ring.continues(shared.index())) {
@@ -141,12 +150,15 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         }
     }
 
-    /** One follower's place. Loop only but for its handle's two methods. */
+    /**
+     * One follower's position in the feed. Used only on the event loop, except for the methods of
+     * {@link FeedSubscription}.
+     */
     private final class Follower implements FeedSubscription {
 
         private final FeedListener listener;
 
-        /** Of the last item that was sent whole. */
+        /** The index of the last batch or complete snapshot that was sent. */
         private long lastIndex;
 
         /** The image that is being sent in parts, or null. */
@@ -184,8 +196,9 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         }
 
         /**
-         * Sends one image part or one read of the ring, and then lets other tasks run: followers
-         * leave a voter whose heartbeats wait behind another follower's whole image.
+         * Sends one snapshot part or one read of the ring, and then lets other tasks run.
+         * Heartbeats must not wait behind another follower's whole snapshot, or followers would
+         * leave this voter.
          */
         private void pump() {
             if (!yielded && followers.contains(this) && listener.isReady() && sendNext()) {
@@ -198,7 +211,7 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
             }
         }
 
-        /** Whether there may be more to send. */
+        /** Sends the next frames, and returns whether there may be more. */
         private boolean sendNext() {
             EncodedImage sending = loading;
             if (sending != null) {
@@ -212,7 +225,7 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
                 return true;
             }
             sendBatches(batches.get());
-            // Batches that are applied from here on wake all followers.
+            // A batch that is applied after this check wakes all followers.
             return !batches.get().isEmpty() && lastIndex < image.index();
         }
 

@@ -1,12 +1,12 @@
 package io.kq.metadata.publish;
 
-/** The sender's handle on one follower. Any thread. */
+/** The transport's handle on one follower's feed. Any thread may call it. */
 public interface FeedSubscription extends AutoCloseable {
 
-    /** The transport became ready again: sending goes on. */
+    /** Resumes sending after the transport has become ready again. */
     void resume();
 
-    /** Nothing more is sent. Idempotent. */
+    /** Stops sending to the follower. Idempotent. */
     @Override
     void close();
 }

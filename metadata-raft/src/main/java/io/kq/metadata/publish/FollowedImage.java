@@ -12,26 +12,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The follower's half of a feed: applies its items with the same apply as the voters. One thread at
- * a time.
+ * The image of a node that follows a voter's feed. It applies batches with the same {@link
+ * ImageTransition} as the voters, so the images are identical. Not thread-safe.
  */
 public final class FollowedImage implements FeedItem.Visitor<Optional<MetadataDelta>> {
 
     private MetadataImage image;
 
-    /** Of an image that is not whole yet. */
+    /** The records of a snapshot that is still incomplete. */
     private final List<MetadataRecord> parts = new ArrayList<>();
 
-    /** Goes on from {@code known}. */
-    public FollowedImage(MetadataImage known) {
-        this.image = known;
+    /** Starts from the image that the node already has. */
+    public FollowedImage(MetadataImage initial) {
+        this.image = initial;
     }
 
     public MetadataImage image() {
         return image;
     }
 
-    /** The stream ended: what is not whole is dropped. */
+    /** Discards an incomplete snapshot when the stream ends. */
     public void onStreamEnd() {
         parts.clear();
     }
@@ -39,9 +39,10 @@ public final class FollowedImage implements FeedItem.Visitor<Optional<MetadataDe
     /**
      * Applies an item.
      *
-     * @return what it changed; empty: nothing yet
-     * @throws RejectedException NOT_READY: it goes back behind what was applied (invariant M9), or
-     *     does not continue it
+     * @return the delta, or empty for a heartbeat or an incomplete snapshot
+     * @throws RejectedException NOT_READY if the item's index is not above the image's, or its term
+     *     is lower. A node's metadata never goes backwards, whichever voter it follows (invariant
+     *     M9)
      */
     public Optional<MetadataDelta> apply(FeedItem item) {
         return item.accept(this);

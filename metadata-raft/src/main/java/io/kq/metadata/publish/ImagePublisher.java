@@ -10,27 +10,30 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Tells subscribers of each new image, in order, on one loop. {@link #image} is newer than, or as
- * new as, what subscribers were told: an answer that waited for an entry to be applied finds it
- * there.
+ * Delivers each new metadata image to this node's subscribers as a delta, in order, on one event
+ * loop. {@link #image} is updated first, so it is never older than what subscribers have seen, and
+ * a caller that waited for an entry to be applied finds the entry there.
  *
- * <p>A subscriber that is slow holds up the others but no memory: deltas that pile up become one.
+ * <p>A slow subscriber delays the others, but the backlog is limited: too many pending deltas are
+ * merged into one.
  */
 public final class ImagePublisher {
 
-    /** More deltas than that wait: they become one, compared from scratch. */
+    /**
+     * When this many deltas are pending, they are replaced by one that compares the whole images.
+     */
     private static final int PENDING_MAX = 1_000;
 
     private final EventLoop loop;
 
-    /** With all entries that were handed in. Written by whoever applies. */
+    /** The latest published image. Written by the thread that applies the log. */
     private volatile MetadataImage image = MetadataImage.EMPTY;
 
-    /** Handed in and not told. Guarded by itself. */
+    /** The deltas that are published but not yet delivered. Guarded by itself. */
     private final Deque<MetadataDelta> pending = new ArrayDeque<>();
 
-    /** The last image that subscribers were told of. Loop only. */
-    private MetadataImage told = MetadataImage.EMPTY;
+    /** The last image that was delivered to subscribers. Event loop only. */
+    private MetadataImage delivered = MetadataImage.EMPTY;
 
     private int controllerId = -1;
     private long controllerTerm;
@@ -42,13 +45,14 @@ public final class ImagePublisher {
         this.loop = loop;
     }
 
-    /** The newest image. Any thread. */
+    /** Returns the latest published image. Any thread may call it. */
     public MetadataImage image() {
         return image;
     }
 
     /**
-     * Takes the next image. One thread at a time; {@code delta.before()} is the one taken before.
+     * Publishes the next image. Only one thread at a time may call it, and {@code delta.before()}
+     * must be the previously published image.
      */
     public void publish(MetadataDelta delta) {
         image = delta.after();
@@ -64,11 +68,11 @@ public final class ImagePublisher {
             }
         }
         if (wake) {
-            loop.submit(this::tell);
+            loop.submit(this::deliverPending);
         }
     }
 
-    /** Who controls now. Any thread. */
+    /** Publishes the active controller, if it has changed. Any thread may call it. */
     public void publishController(int nodeId, long term) {
         loop.submit(
                 () -> {
@@ -82,19 +86,23 @@ public final class ImagePublisher {
     }
 
     /**
-     * Adds a subscriber, which is told of the present image first. Closing the handle ends that;
-     * what is being told at the time may still come.
+     * Adds a subscriber, whose first delta leads from the empty image to the last delivered one.
+     * Closing the handle unsubscribes asynchronously, so deltas may still arrive shortly
+     * afterwards.
      */
     public AutoCloseable subscribe(Consumer<MetadataDelta> subscriber) {
         loop.submit(
                 () -> {
                     subscribers.add(subscriber);
-                    subscriber.accept(MetadataDelta.between(MetadataImage.EMPTY, told));
+                    subscriber.accept(MetadataDelta.between(MetadataImage.EMPTY, delivered));
                 });
         return () -> loop.submit(() -> subscribers.remove(subscriber));
     }
 
-    /** The same for who controls. */
+    /**
+     * Adds a listener for the active controller, which first receives the current one. Closing the
+     * handle unsubscribes.
+     */
     public AutoCloseable subscribeController(ControllerListener listener) {
         loop.submit(
                 () -> {
@@ -104,7 +112,7 @@ public final class ImagePublisher {
         return () -> loop.submit(() -> controllerListeners.remove(listener));
     }
 
-    private void tell() {
+    private void deliverPending() {
         while (true) {
             MetadataDelta delta;
             synchronized (pending) {
@@ -113,7 +121,7 @@ public final class ImagePublisher {
             if (delta == null) {
                 return;
             }
-            told = delta.after();
+            delivered = delta.after();
             for (Consumer<MetadataDelta> subscriber : List.copyOf(subscribers)) {
                 subscriber.accept(delta);
             }

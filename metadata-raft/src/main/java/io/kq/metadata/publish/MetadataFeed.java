@@ -1,14 +1,15 @@
 package io.kq.metadata.publish;
 
-/** Serves the agreed state to nodes that are not voters. Any thread. */
+/** Serves the committed metadata to nodes that are not voters. Any thread may call it. */
 public interface MetadataFeed {
 
     /**
-     * Starts sending: the batches after {@code lastIndex} if the ring still holds them, else the
-     * image in parts and then batches; heartbeats in between, every 500 ms.
+     * Starts a follower's feed. It sends the batches after {@code lastIndex} if they are still
+     * retained, and otherwise a snapshot in parts and then batches. It also sends a heartbeat every
+     * 500 ms.
      *
-     * @param lastIndex of the follower's image, -1: it has none
-     * @param lastTerm of the follower's image
+     * @param lastIndex the index of the follower's image, or -1 if it has none
+     * @param lastTerm the term of the follower's image
      */
     FeedSubscription follow(long lastIndex, long lastTerm, FeedListener listener);
 }

@@ -208,7 +208,7 @@ class FeedServerTest {
     }
 
     @Test
-    void heartbeatsTellOfTheControllerAtOnceAndEveryHalfSecond() {
+    void heartbeatsReportTheControllerAtOnceAndEveryHalfSecond() {
         start();
         Listener listener = new Listener();
         follow(-1, listener);
@@ -223,7 +223,7 @@ class FeedServerTest {
     }
 
     @Test
-    void closedSubscriptionGetsNothingAndStoppedServerSaysSo() {
+    void closedSubscriptionGetsNothingAndStoppedServerEndsTheFeed() {
         start();
         Listener closed = new Listener();
         Listener open = new Listener();
@@ -239,7 +239,7 @@ class FeedServerTest {
     }
 
     @Test
-    void followerRefusesToGoBack() {
+    void followerRejectsOlderMetadata() {
         FollowedImage followed = new FollowedImage(MetadataImage.EMPTY);
         MetadataImage at10 = withBrokers(0).at(10, 2);
         followed.apply(whole(at10));
@@ -261,7 +261,7 @@ class FeedServerTest {
     }
 
     @Test
-    void halfAnImageIsDroppedWithItsStream() {
+    void incompleteSnapshotIsDiscardedWhenItsStreamEnds() {
         MetadataImage at10 = withBrokers(0).at(10, 2);
         List<MetadataRecord> records = new ArrayList<>();
         ImageRecords.of(at10).forEachRemaining(records::add);

@@ -33,7 +33,7 @@ class ImagePublisherTest {
     }
 
     @Test
-    void imageIsThereBeforeSubscribersAreTold() {
+    void imageIsVisibleBeforeSubscribersAreNotified() {
         publisher.subscribe(told::add);
         MetadataImage image = publishFirst();
         assertThat(publisher.image()).isEqualTo(image);
@@ -45,7 +45,7 @@ class ImagePublisherTest {
     }
 
     @Test
-    void newSubscriberIsToldOfEverythingAsOneDelta() {
+    void newSubscriberGetsTheWholeImageAsOneDelta() {
         MetadataImage image = publishTopic(publishTopic(publishFirst(), 1), 2);
         loop.runDue();
         publisher.subscribe(told::add);
@@ -75,7 +75,7 @@ class ImagePublisherTest {
     }
 
     @Test
-    void deltasThatPileUpBecomeOne() {
+    void backloggedDeltasAreMerged() {
         publisher.subscribe(told::add);
         loop.runDue();
         told.clear();
@@ -91,7 +91,7 @@ class ImagePublisherTest {
     }
 
     @Test
-    void closedSubscriberIsToldNothing() throws Exception {
+    void closedSubscriberIsNotNotified() throws Exception {
         AutoCloseable handle = publisher.subscribe(told::add);
         loop.runDue();
         told.clear();
@@ -102,7 +102,7 @@ class ImagePublisherTest {
     }
 
     @Test
-    void controllerIsToldOnceForEachChange() {
+    void controllerListenerIsNotifiedOncePerChange() {
         List<String> seen = new ArrayList<>();
         publisher.subscribeController((nodeId, term) -> seen.add(nodeId + "@" + term));
         publisher.publishController(2, 5);
