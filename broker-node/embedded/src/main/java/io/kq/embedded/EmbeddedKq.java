@@ -31,9 +31,9 @@ import java.util.stream.IntStream;
  * }
  * }</pre>
  *
- * <p>Nodes have the ids from 0. Nodes 0 to 2 are the voters of the metadata quorum; with fewer than
- * three nodes, only node 0 is. Any thread: calls that change the cluster run one at a time, block
- * until they are done, and throw {@link IllegalStateException} if they fail.
+ * <p>Node ids start at 0. Nodes 0 to 2 are the voters of the metadata quorum; with fewer than three
+ * nodes, only node 0 is. The class is thread-safe: calls that change the cluster run one at a time,
+ * block until they are done, and throw {@link IllegalStateException} if they fail.
  */
 public final class EmbeddedKq implements AutoCloseable {
 
@@ -48,7 +48,7 @@ public final class EmbeddedKq implements AutoCloseable {
     private final Duration timeout;
     private final NavigableMap<Integer, NodeRun> running = new TreeMap<>();
 
-    /** Of the runs that have ended. */
+    /** The faults of the nodes that have stopped. */
     private final List<Throwable> faults = new ArrayList<>();
 
     private boolean closed;
@@ -59,12 +59,12 @@ public final class EmbeddedKq implements AutoCloseable {
         this.timeout = timeout;
     }
 
-    /** Starts one node, and waits until it serves. */
+    /** Starts a single-node cluster, and waits until it serves requests. */
     public static EmbeddedKq start() {
         return builder().start();
     }
 
-    /** For a cluster with more nodes, topics or settings. */
+    /** Returns a builder for a cluster with more nodes, topics or settings. */
     public static Builder builder() {
         return new Builder();
     }
@@ -117,7 +117,9 @@ public final class EmbeddedKq implements AutoCloseable {
         createTopic(name, partitions, Map.of());
     }
 
-    /** The same with topic configs, such as {@code cleanup.policy}. */
+    /**
+     * Like {@link #createTopic(String, int)}, with topic configs such as {@code cleanup.policy}.
+     */
     public synchronized void createTopic(String name, int partitions, Map<String, String> configs) {
         requirePartitions(partitions);
         requireOpen();
@@ -181,7 +183,7 @@ public final class EmbeddedKq implements AutoCloseable {
      * Stops all nodes and deletes their data. A second call does nothing.
      *
      * @throws IllegalStateException if a node has had an error that would have ended its process;
-     *     everything is cleaned up all the same
+     *     everything is still cleaned up
      */
     @Override
     public synchronized void close() {
@@ -206,7 +208,7 @@ public final class EmbeddedKq implements AutoCloseable {
         }
     }
 
-    /** A node that has failed stops by itself. It counts for no quorum, and can start again. */
+    /** Removes the nodes that have failed, so that they count for no quorum and can start again. */
     private void removeFailed() {
         Set<Integer> failed = new TreeSet<>(running.keySet());
         failed.removeIf(this::isRunning);
@@ -281,7 +283,7 @@ public final class EmbeddedKq implements AutoCloseable {
         return port;
     }
 
-    /** Describes a cluster, and can start any number of them. One thread at a time. */
+    /** Describes a cluster, and can start any number of them. Not thread-safe. */
     public static final class Builder {
 
         private final Map<String, String> settings = new HashMap<>();
@@ -317,9 +319,9 @@ public final class EmbeddedKq implements AutoCloseable {
         }
 
         /**
-         * A setting of all nodes, as in {@code kq.properties} or in a Kafka broker's {@code
-         * server.properties}. Those of Kafka that a node does not need are ignored, and of its
-         * {@code listeners} only the port applies.
+         * Sets a config of all nodes, as in {@code kq.properties} or in a Kafka broker's {@code
+         * server.properties}. Kafka configs that a node does not need are ignored, and only the
+         * port of Kafka's {@code listeners} applies.
          */
         public Builder setting(String key, String value) {
             put(settings, key, value);

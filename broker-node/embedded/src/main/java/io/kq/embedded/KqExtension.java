@@ -52,12 +52,12 @@ public final class KqExtension
 
     private final Map<Object, Retention> retentions = new HashMap<>();
 
-    /** For one node with the default settings. */
+    /** Creates an extension that runs one node with the default settings. */
     public KqExtension() {
         this(EmbeddedKq.builder());
     }
 
-    /** For the cluster that {@code builder} describes. */
+    /** Creates an extension that runs the cluster that {@code builder} describes. */
     public KqExtension(EmbeddedKq.Builder builder) {
         this.builder = builder;
     }
