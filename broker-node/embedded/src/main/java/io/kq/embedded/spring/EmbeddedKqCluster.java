@@ -50,7 +50,10 @@ public @interface EmbeddedKqCluster {
     /** The partitions of each of {@link #topics}, and the default of {@code num.partitions}. */
     int partitions() default 2;
 
-    /** One client port for each node, where 0 selects a free one. By default all are free ones. */
+    /**
+     * One client port for each node, where 0 selects a free port. By default, all nodes get free
+     * ports.
+     */
     int[] ports() default {0};
 
     /**
