@@ -1,6 +1,6 @@
 package io.kq.serde;
 
-/** Reads a key or value that starts with its schema id. Any thread. */
+/** Deserializes a key or value that starts with its schema id. Thread-safe. */
 @FunctionalInterface
 public interface Deserializer<T> extends io.kq.client.typed.Deserializer<T> {
 

@@ -29,8 +29,9 @@ import org.apache.avro.generic.GenericContainer;
 import org.apache.avro.generic.GenericData;
 
 /**
- * Creates serializers and deserializers that share one cache of schemas. Immutable. Do not call
- * them on the client's own thread, such as in the callback of a future.
+ * Creates serializers and deserializers that share one cache of schemas. Instances are immutable.
+ * The first use of a schema blocks on the registry, so do not serialize or deserialize on the
+ * client's I/O thread, such as in the callback of a future.
  */
 public final class Serdes {
 
@@ -44,17 +45,26 @@ public final class Serdes {
         this.register = register;
     }
 
-    /** For values: schemas are registered under {@code TOPIC-value} at their first use. */
+    /**
+     * Returns serdes for values, which register a schema under {@code TOPIC-value} on its first
+     * use.
+     */
     public static Serdes of(SchemaRegistry registry) {
         return new Serdes(new CachedRegistry(registry), SubjectNames.TOPIC_VALUE, true);
     }
 
-    /** The same with other subjects, such as {@link SubjectNames#TOPIC_KEY} for keys. */
+    /**
+     * Returns a copy with another subject name strategy, such as {@link SubjectNames#TOPIC_KEY} for
+     * keys.
+     */
     public Serdes withSubjects(SubjectNames other) {
         return new Serdes(registry, other, register);
     }
 
-    /** The same, but a schema that is not registered is an error. It needs only READ. */
+    /**
+     * Returns a copy that fails on an unregistered schema instead of registering it, and so needs
+     * only READ permission.
+     */
     public Serdes withoutRegistering() {
         return new Serdes(registry, names, false);
     }
@@ -85,7 +95,7 @@ public final class Serdes {
     }
 
     /**
-     * Reads values as another version of their schema.
+     * Reads values with a reader schema, which may be another version of the writer's.
      *
      * @param model {@code GenericData.get()}, or a {@code SpecificData} for generated classes
      */
@@ -99,7 +109,10 @@ public final class Serdes {
                                 model));
     }
 
-    /** Writes messages. Each file that theirs imports is a subject named like the import. */
+    /**
+     * Writes Protobuf messages. Each file that a message's schema imports is a subject with the
+     * name of the import.
+     */
     public Serializer<Message> protobufSerializer() {
         return (topic, message) -> {
             Descriptor type = message.getDescriptorForType();
@@ -195,9 +208,10 @@ public final class Serdes {
     }
 
     /**
-     * The same with a registered schema, which is fetched now.
+     * Like {@link #jsonSerializer(SchemaDefinition)} with a registered schema, which this call
+     * fetches.
      *
-     * @param messageName which Protobuf message; empty: the first
+     * @param messageName the Protobuf message type to write; if empty, the first
      */
     public Serializer<String> jsonSerializer(SubjectVersion name, String messageName) {
         SchemaVersion version = registry.fetch(name, false);

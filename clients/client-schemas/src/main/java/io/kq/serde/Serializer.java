@@ -1,6 +1,6 @@
 package io.kq.serde;
 
-/** Turns a key or value into bytes that start with its schema id. Any thread. */
+/** Serializes a key or value to bytes that start with its schema id. Thread-safe. */
 @FunctionalInterface
 public interface Serializer<T> extends io.kq.client.typed.Serializer<T> {
 
