@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * How a client reaches a cluster.
+ * The connection settings that all kq clients share. Instances are immutable.
  *
- * @param bootstrapServers any nodes of it, {@code host:port}; one that answers is enough
- * @param clientId for logs and quotas of the brokers
- * @param requestTimeout bound of one call, and of finding the cluster
- * @param tls whom to trust and what to show; empty: connections are not encrypted
- * @param token a file with a token (JWT) that says who the client is, read again when it is
- *     replaced; empty: it sends none
- * @param traceParent the span that its calls belong to, as the header of W3C Trace Context; brokers
- *     name it in their audit log. Empty: they belong to none
+ * @param bootstrapServers nodes of the cluster as {@code host:port}; one reachable node is enough
+ * @param clientId identifies the client in broker logs and quotas
+ * @param requestTimeout the timeout for one call, and for the initial connection to the cluster
+ * @param tls the certificates to trust and to present; if empty, connections are not encrypted
+ * @param token a file with a token (JWT) that authenticates the client, which is read again when it
+ *     is replaced; if empty, no token is sent
+ * @param traceParent the W3C Trace Context header of the span that the client's calls belong to,
+ *     which brokers record in their audit log; empty for none
  * @param autoCreateTopics see {@link #withAutoCreateTopics}
- * @param password the user to log in as, in place of a token; the file is read again when it is
- *     replaced
+ * @param password the user to log in as, instead of a token; the password file is read again when
+ *     it is replaced
  */
 public record ClientConfig(
         List<String> bootstrapServers,
@@ -60,7 +60,7 @@ public record ClientConfig(
         }
     }
 
-    /** Without automatic topic creation and without a password. */
+    /** Creates a config without automatic topic creation and without a password. */
     public ClientConfig(
             List<String> bootstrapServers,
             String clientId,
@@ -79,7 +79,7 @@ public record ClientConfig(
                 Optional.empty());
     }
 
-    /** Without encryption. */
+    /** Creates a config without TLS or authentication. */
     public ClientConfig(List<String> bootstrapServers, String clientId, Duration requestTimeout) {
         this(
                 bootstrapServers,
@@ -90,7 +90,7 @@ public record ClientConfig(
                 Optional.empty());
     }
 
-    /** The same over TLS. */
+    /** Returns a copy that connects over TLS. */
     public ClientConfig withTls(TlsFiles files) {
         return new ClientConfig(
                 bootstrapServers,
@@ -103,7 +103,10 @@ public record ClientConfig(
                 password);
     }
 
-    /** The same with a token. Without TLS it goes to this machine only. */
+    /**
+     * Returns a copy that authenticates with the token in this file. Without TLS, the client sends
+     * it only to the local machine.
+     */
     public ClientConfig withToken(Path file) {
         return new ClientConfig(
                 bootstrapServers,
@@ -116,7 +119,10 @@ public record ClientConfig(
                 password);
     }
 
-    /** The same as one of the cluster's SCRAM users. Without TLS it goes to this machine only. */
+    /**
+     * Returns a copy that logs in as one of the cluster's SCRAM users, with the password in this
+     * file. Without TLS, the client sends it only to the local machine.
+     */
     public ClientConfig withPassword(String user, Path file) {
         return new ClientConfig(
                 bootstrapServers,
@@ -129,7 +135,7 @@ public record ClientConfig(
                 Optional.of(new PasswordFile(user, file)));
     }
 
-    /** The same as a part of the caller's trace. */
+    /** Returns a copy whose calls belong to the span with this W3C {@code traceparent} header. */
     public ClientConfig withTraceParent(String value) {
         return new ClientConfig(
                 bootstrapServers,
@@ -143,9 +149,9 @@ public record ClientConfig(
     }
 
     /**
-     * The same, except that a {@link KqProducer} or {@link KqConsumer} has a missing topic created
-     * with the cluster's defaults when it first uses it. That needs {@code
-     * auto.create.topics.enable} on the broker, and the permission to create the topic.
+     * Returns a copy with which a {@link KqProducer} or {@link KqConsumer} creates a missing topic
+     * on first use, with the cluster's defaults. This needs {@code auto.create.topics.enable} on
+     * the broker, and permission to create the topic.
      */
     public ClientConfig withAutoCreateTopics() {
         return new ClientConfig(
@@ -159,18 +165,21 @@ public record ClientConfig(
                 password);
     }
 
-    /** The same to other nodes and with another patience. */
+    /** Returns a copy with other bootstrap servers and another request timeout. */
     public ClientConfig to(List<String> servers, Duration timeout) {
         return new ClientConfig(
                 servers, clientId, timeout, tls, token, traceParent, autoCreateTopics, password);
     }
 
-    /** Whether it is one, as {@link #withTraceParent} takes it. */
+    /** Returns whether {@link #withTraceParent} accepts this value. */
     public static boolean isTraceParent(String value) {
         return TRACE_PARENT.matcher(value).matches();
     }
 
-    /** The given nodes (comma separated), client id {@code kq-client}, 10 s. */
+    /**
+     * Returns a config for these comma-separated nodes, with the client id {@code kq-client} and a
+     * request timeout of 10 s.
+     */
     public static ClientConfig of(String bootstrapServers) {
         return new ClientConfig(
                 List.of(bootstrapServers.split(",")), "kq-client", Duration.ofSeconds(10));
@@ -186,7 +195,7 @@ public record ClientConfig(
         return new Builder(this);
     }
 
-    /** Sets the components by name. One thread at a time. */
+    /** Builds a {@link ClientConfig}. Not thread-safe. */
     public static final class Builder {
 
         private List<String> bootstrapServers;
@@ -258,9 +267,9 @@ public record ClientConfig(
         }
 
         /**
-         * The settings so far.
+         * Builds the config.
          *
-         * @throws IllegalArgumentException if one is out of range, or two contradict each other
+         * @throws IllegalArgumentException if a setting is out of range, or two settings conflict
          */
         public ClientConfig build() {
             return new ClientConfig(

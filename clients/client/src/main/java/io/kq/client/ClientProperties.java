@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The properties of a Kafka client, translated to kq's configuration records. One set may have
- * settings for producers, consumers and admin clients; each method looks only at its own. What is
- * not set keeps kq's default. Methods throw a {@link PropertyException} for a value that they
- * cannot use. Immutable.
+ * Translates the properties of a Kafka client into kq's configuration records. One set of
+ * properties may hold settings for producers, consumers and admin clients, and each method reads
+ * only those that it needs. A setting that is absent keeps kq's default. Methods throw a {@link
+ * PropertyException} for a value that they cannot use. Instances are immutable.
  */
 public final class ClientProperties {
 
@@ -44,13 +44,14 @@ public final class ClientProperties {
     }
 
     /**
-     * Reads a properties file. Errors then name its lines.
+     * Reads a properties file. Later errors name the line that caused them.
      *
-     * @throws IOException it is unreadable, or is not a properties file
+     * @throws IOException if the file is unreadable, or is not a properties file
      */
     public static ClientProperties read(Path file) throws IOException {
         PropertiesFile read = PropertiesFile.read(file);
-        // What a failed export leaves would silently select the default cluster.
+        // Warn of an empty file, as a failed export leaves: it would silently select the default
+        // cluster.
         return new ClientProperties(
                 read.properties(),
                 read.properties().isEmpty()
@@ -87,14 +88,14 @@ public final class ClientProperties {
         return value instanceof Class<?> type ? type.getName() : value.toString();
     }
 
-    /** These properties and those of {@code other}, which take precedence. */
+    /** Returns these properties merged with those of {@code other}, which take precedence. */
     public ClientProperties overriddenBy(ClientProperties other) {
         return new ClientProperties(
                 Stream.concat(values.all().stream(), other.values.all().stream()).toList(),
                 Stream.concat(fileWarnings.stream(), other.fileWarnings.stream()).toList());
     }
 
-    /** Those whose key is accepted. */
+    /** Returns only the properties whose keys match the predicate. */
     public ClientProperties only(Predicate<String> keys) {
         return new ClientProperties(
                 values.all().stream().filter(property -> keys.test(property.key())).toList(),
@@ -102,7 +103,8 @@ public final class ClientProperties {
     }
 
     /**
-     * A setting that the caller interprets, such as {@code key.serializer}; empty if it is blank.
+     * Returns a setting that the caller interprets, such as {@code key.serializer}, or empty if it
+     * is absent or blank.
      */
     public Optional<String> get(String key) {
         return values.text(key);
@@ -113,7 +115,10 @@ public final class ClientProperties {
         return values;
     }
 
-    /** Refuses the first key that no client has, and suggests the one that may have been meant. */
+    /**
+     * Throws for the first key that no kind of client knows, and suggests the key that may have
+     * been meant.
+     */
     public void requireKnownKeys() {
         for (Property property : values.all()) {
             if (!KnownKeys.isKnown(property.key())) {
@@ -138,9 +143,9 @@ public final class ClientProperties {
     }
 
     /**
-     * One sentence for each setting that is accepted but changes nothing. The settings in a file
-     * that are for another kind of client cause none; nor do any such for an admin client, which
-     * producers and consumers are often used with.
+     * Returns one sentence for each setting that is accepted but has no effect. Settings for
+     * another kind of client cause no warning if they come from a file, or if the role is {@code
+     * ADMIN}, because an admin client often shares the properties of a producer or consumer.
      */
     public List<String> warnings(ClientRole role) {
         List<String> warnings = new ArrayList<>(fileWarnings);
@@ -163,7 +168,9 @@ public final class ClientProperties {
         return warnings;
     }
 
-    /** The connection. Its files are read when a client is opened. */
+    /**
+     * Returns the connection settings. The files that they name are read when a client is opened.
+     */
     public ClientConfig client() {
         if (values.has("bootstrap.controllers")) {
             throw values.unsupported(
@@ -188,36 +195,40 @@ public final class ClientProperties {
                 login.password());
     }
 
-    /** Idempotent unless {@code acks} or {@code enable.idempotence} rule that out. */
+    /**
+     * Returns the producer settings. The producer is idempotent unless {@code acks} or {@code
+     * enable.idempotence} rules that out.
+     */
     public ProducerConfig producer() {
         return ProducerTranslation.producer(values);
     }
 
-    /** Empty without {@code transactional.id}. */
+    /** Returns the transaction settings, or empty if {@code transactional.id} is not set. */
     public Optional<TransactionConfig> transaction() {
         return ProducerTranslation.transaction(values);
     }
 
     /**
-     * How records are fetched.
+     * Returns the consumer's fetch settings.
      *
-     * @param reset applies without {@code auto.offset.reset}; Kafka's default is {@code LATEST}
+     * @param reset the policy if {@code auto.offset.reset} is not set; Kafka's default is {@code
+     *     LATEST}
      */
     public ConsumerConfig consumer(ConsumerConfig.Reset reset) {
         return ConsumerTranslation.consumer(values, reset);
     }
 
-    /** Empty without {@code group.id}. */
+    /** Returns the group settings, or empty if {@code group.id} is not set. */
     public Optional<GroupConfig> group() {
         return values.text("group.id").map(this::group);
     }
 
-    /** The same settings for a group that the caller names. */
+    /** Returns the group settings for the given group id. */
     public GroupConfig group(String id) {
         return ConsumerTranslation.group(values, id);
     }
 
-    /** The settings of a member of this share group. */
+    /** Returns the settings for a member of this share group. */
     public ShareConfig share(String id, Set<String> topics) {
         return ConsumerTranslation.share(values, id, topics);
     }

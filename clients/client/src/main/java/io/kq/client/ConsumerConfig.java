@@ -3,15 +3,15 @@ package io.kq.client;
 import java.util.Objects;
 
 /**
- * How a consumer fetches.
+ * The fetch settings of a consumer. Instances are immutable.
  *
- * @param partitionBytesMax data of one partition in one message
- * @param prefetchBytesMax data on its way or waiting for {@code poll}: the credit granted to the
- *     brokers
- * @param reset what follows when a position no longer exists
- * @param isolation which records of transactions it returns
- * @param rack where the consumer runs: it reads from an in-sync replica with this {@code rack.id}
- *     if there is one. Empty: from leaders
+ * @param partitionBytesMax the most data of one partition in one fetch response
+ * @param prefetchBytesMax the most data that is in flight or buffered for {@code poll}, which the
+ *     consumer grants to the brokers as flow-control credit
+ * @param reset what the consumer does when its position is out of range
+ * @param isolation which transactional records the consumer returns
+ * @param rack the consumer's rack. It reads from an in-sync replica with this {@code rack.id} if
+ *     there is one. If empty, it reads from leaders
  */
 public record ConsumerConfig(
         int partitionBytesMax,
@@ -20,29 +20,31 @@ public record ConsumerConfig(
         Isolation isolation,
         String rack) {
 
-    /** Without a rack. */
+    /** Creates a config without a rack. */
     public ConsumerConfig(
             int partitionBytesMax, long prefetchBytesMax, Reset reset, Isolation isolation) {
         this(partitionBytesMax, prefetchBytesMax, reset, isolation, "");
     }
 
-    /** With {@link Isolation#READ_UNCOMMITTED}. */
+    /** Creates a config with {@link Isolation#READ_UNCOMMITTED} and without a rack. */
     public ConsumerConfig(int partitionBytesMax, long prefetchBytesMax, Reset reset) {
         this(partitionBytesMax, prefetchBytesMax, reset, Isolation.READ_UNCOMMITTED);
     }
 
     /** {@code isolation.level} */
     public enum Isolation {
-        /** Also the records of open and aborted transactions. */
+        /** Returns all records, including those of open and aborted transactions. */
         READ_UNCOMMITTED,
         /**
-         * No aborted records. A partition ends at its last stable offset, before its oldest open
-         * transaction.
+         * Skips aborted records, and reads only up to the last stable offset, where the oldest open
+         * transaction starts.
          */
         READ_COMMITTED
     }
 
-    /** What follows when a position no longer exists. */
+    /**
+     * What the consumer does when its position is out of range, as with {@code auto.offset.reset}.
+     */
     public enum Reset {
         EARLIEST,
         LATEST,
@@ -50,17 +52,20 @@ public record ConsumerConfig(
         NONE
     }
 
-    /** 64 KiB a message, 4 MiB ahead, and no silent jump. */
+    /**
+     * Returns the defaults: 64 KiB per partition and response, 4 MiB of prefetch, and {@link
+     * Reset#NONE}, so that records are never skipped silently.
+     */
     public static ConsumerConfig defaults() {
         return new ConsumerConfig(64 * 1024, 4L * 1024 * 1024, Reset.NONE);
     }
 
-    /** The same with another isolation level. */
+    /** Returns a copy with another isolation level. */
     public ConsumerConfig withIsolation(Isolation level) {
         return new ConsumerConfig(partitionBytesMax, prefetchBytesMax, reset, level, rack);
     }
 
-    /** The same in another rack. */
+    /** Returns a copy with another rack. */
     public ConsumerConfig withRack(String rackId) {
         return new ConsumerConfig(
                 partitionBytesMax,
@@ -80,7 +85,7 @@ public record ConsumerConfig(
         return new Builder(this);
     }
 
-    /** Sets the components by name. One thread at a time. */
+    /** Builds a {@link ConsumerConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int partitionBytesMax;
@@ -128,7 +133,7 @@ public record ConsumerConfig(
         }
 
         /**
-         * The settings so far.
+         * Builds the config.
          *
          * @throws IllegalArgumentException if a size is not positive
          */

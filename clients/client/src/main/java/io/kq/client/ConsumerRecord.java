@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record that was read. The arrays are the reader's own.
+ * A consumed record. Its arrays are copies that the application may keep.
  *
- * @param logAppendTime whether the timestamp is the broker's and not the producer's
+ * @param logAppendTime whether the broker, rather than the producer, set the timestamp
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ConsumerRecord(

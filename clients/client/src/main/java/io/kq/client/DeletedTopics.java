@@ -12,13 +12,19 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleConsumer;
 
-/** The deleted topics whose records are still in the object store. Needs kq 0.4.0. Any thread. */
+/**
+ * Lists, restores and purges the deleted topics whose records are still in the object store. Needs
+ * kq 0.4.0. Thread-safe.
+ */
 public interface DeletedTopics {
 
-    /** Sorted by name, then by the time of deletion. */
+    /** Lists the deleted topics, sorted by name and then by the time of deletion. */
     CompletableFuture<List<DeletedTopic>> list();
 
-    /** The same with what each comes back with, and without. */
+    /**
+     * Like {@link #list}, but also says what a restore of each topic would and would not bring
+     * back.
+     */
     default CompletableFuture<List<DeletedTopicDescription>> describe() {
         return list().thenApply(
                         all ->
@@ -34,22 +40,26 @@ public interface DeletedTopics {
                                         .toList());
     }
 
-    /** Returns the restored topic's new id. Fails with TOPIC_NOT_FOUND, or as a creation does. */
+    /**
+     * Restores a topic and returns its new id. Fails with TOPIC_NOT_FOUND, or with any error of
+     * topic creation.
+     */
     CompletableFuture<UUID> restore(TopicRestore restore);
 
     /**
-     * Has the objects deleted, and returns of how many topics. Fails with TOPIC_NOT_FOUND.
+     * Schedules the objects of deleted topics for deletion, and returns the number of topics. Fails
+     * with TOPIC_NOT_FOUND.
      *
-     * @param topicId empty: all deleted topics of that name
+     * @param topicId if empty, all deleted topics of that name are purged
      */
     CompletableFuture<Integer> purge(String name, Optional<UUID> topicId);
 
     /**
-     * Copies a topic from the last restore point up to a time, however long that takes. The copy is
-     * a deleted topic, whose id is returned: pass {@code restore.withTopicId(id)} to {@link
-     * #restore}. Needs {@code metadata.version} 9.
+     * Copies a topic from the last restore point up to the given time. The call has no timeout. The
+     * copy is listed as a deleted topic, whose id is returned: pass {@code restore.withTopicId(id)}
+     * to {@link #restore}. Needs {@code metadata.version} 9.
      *
-     * @param progress gets the copied fraction about once a second, and must not block
+     * @param progress receives the copied fraction about once a second, and must not block
      */
     default CompletableFuture<UUID> copyFromPoint(
             TopicRestore restore, Instant at, DoubleConsumer progress) {

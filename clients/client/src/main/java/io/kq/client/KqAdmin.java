@@ -52,18 +52,21 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Administration. Any thread. Futures fail with {@link io.kq.protocol.RejectedException}. Mutations
- * carry a request id and are repeated until the deadline, so that each happens once. Futures
- * complete on the client's own thread, which must not be blocked.
+ * The admin client, which manages topics, configs, groups, ACLs and the cluster. It is thread-safe.
  *
- * <p>If no address answers, a call fails with UNREACHABLE within the lesser of five seconds and the
- * request timeout; the message is {@code no broker answered.}, and each entry of the metadata is an
- * address and why, for example {@code 127.0.0.1:1} = {@code connection refused (3 tries, 4.0 s)}. A
- * process that is held up itself takes longer: each address gets its time to answer.
+ * <p>Futures complete on the client's I/O thread, which must not be blocked, and fail with {@link
+ * io.kq.protocol.RejectedException}. The client retries a mutation with the same request id until
+ * the deadline, so that it is applied only once.
+ *
+ * <p>If no address responds, a call fails with UNREACHABLE within five seconds or the request
+ * timeout, whichever is shorter. The message is {@code no broker answered.}, and the exception's
+ * metadata maps each address to its failure, for example {@code 127.0.0.1:1} = {@code connection
+ * refused (3 tries, 4.0 s)}. This takes longer if the client's own process is paused, because each
+ * address still gets its full time to respond.
  */
 public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAdmin, AutoCloseable {
 
-    /** In {@link #deleteRecords}: as Kafka has it. */
+    /** The offset that stands for the high watermark in {@link #deleteRecords}, as in Kafka. */
     long HIGH_WATERMARK = -1;
 
     /**
@@ -76,7 +79,7 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     }
 
     /**
-     * The same with Kafka's properties.
+     * Opens an admin client from Kafka's properties.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -88,21 +91,22 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     CompletableFuture<TopicCreated> createTopic(NewTopic topic);
 
     /**
-     * Creates many topics for little more than one costs. Each by itself: some may be refused when
-     * others are created. Where no node answers, that too is the outcome of each topic.
+     * Creates several topics, at little more than the cost of one. Each succeeds or fails
+     * independently. If no node responds, that error is also reported as each topic's outcome.
      *
-     * @param topics no two with the same name
-     * @return one outcome for each, by name
+     * @param topics their names must be distinct
+     * @return the outcome for each topic, by name
      */
     CompletableFuture<Map<String, CreationOutcome>> createTopics(Collection<NewTopic> topics);
 
     CompletableFuture<Void> deleteTopic(String name);
 
-    /** All topics, sorted by name. */
+    /** Lists all topics, sorted by name. */
     CompletableFuture<List<TopicDescription>> listTopics();
 
     /**
-     * A page of {@link #listTopics}, for clusters whose partitions should not be in memory at once.
+     * Returns one page of {@link #listTopics}, for clusters with too many partitions to hold in
+     * memory at once.
      *
      * @param pageToken empty for the first page
      */
@@ -128,52 +132,61 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
 
     CompletableFuture<TopicDescription> describeTopic(String name);
 
-    /** Those of the topics that exist, by name. */
+    /** Describes these topics, by name. Topics that do not exist are omitted. */
     CompletableFuture<Map<String, TopicDescription>> describeTopics(Collection<String> names);
 
     CompletableFuture<ClusterDescription> describeCluster();
 
     CompletableFuture<ClusterDescription.Health> health();
 
-    /** What {@link #health} says, with the severity, cause and next steps of each problem. */
+    /** Like {@link #health}, with the severity, cause and next steps of each problem. */
     default CompletableFuture<HealthReport> healthReport() {
         return health().thenApply(HealthReport::of);
     }
 
-    /** Who answers. Of all calls the smallest: no other node is asked for it. */
+    /**
+     * Returns the identity of the node that responds. This is the cheapest call, because it
+     * involves no other node.
+     */
     CompletableFuture<NodeAnswer> askNode();
 
-    /** What has gone through each node, by id; without those that do not answer. */
+    /**
+     * Returns each node's traffic counters, sorted by node id. Nodes that do not respond are
+     * omitted.
+     */
     CompletableFuture<List<TrafficCounts>> traffic();
 
-    /** Offsets by position; -1 where no record is that young. */
+    /**
+     * Resolves positions to offsets. The offset is -1 if no record is at or after a requested
+     * timestamp.
+     */
     CompletableFuture<Map<TopicPartition, Long>> listOffsets(
             Map<TopicPartition, KqConsumer.Position> positions);
 
     /**
-     * Deletes the records before given offsets, for good. Each partition by itself: some may be
-     * refused when others are done. To do it once more is harmless.
+     * Permanently deletes the records before the given offsets. Each partition succeeds or fails
+     * independently, and repeating the call is harmless.
      *
-     * @param beforeOffsets at most the high watermark, else OFFSET_OUT_OF_RANGE; {@link
-     *     #HIGH_WATERMARK}: all that there is when the call begins; below the first offset: nothing
-     *     is to be done
-     * @return one outcome for each partition; the future fails where {@link #HIGH_WATERMARK} could
-     *     not be resolved, and then nothing was deleted
+     * @param beforeOffsets each must be at most the high watermark, or it fails with
+     *     OFFSET_OUT_OF_RANGE. {@link #HIGH_WATERMARK} deletes all records that exist when the call
+     *     starts. An offset below the log start offset deletes nothing
+     * @return the outcome for each partition. If {@link #HIGH_WATERMARK} cannot be resolved, the
+     *     future fails and nothing is deleted
      */
     CompletableFuture<Map<TopicPartition, DeletionOutcome>> deleteRecords(
             Map<TopicPartition, Long> beforeOffsets);
 
-    /** Adds partitions to a topic, and describes it then. */
+    /** Adds partitions to a topic, and returns its new description. */
     CompletableFuture<TopicDescription> createPartitions(NewPartitions partitions);
 
-    /** By name. */
+    /** Returns the configs of a resource, sorted by name. */
     CompletableFuture<List<ConfigDescription>> describeConfigs(ConfigResource resource);
 
     /**
-     * Changes configs: what is not named stays as it is.
+     * Changes configs incrementally: those that are not named keep their values.
      *
-     * @param changes empty: back to the default
-     * @return warnings, for a person
+     * @param changes the new values; an empty one reverts its config to the default
+     * @return human-readable warnings
      */
     CompletableFuture<List<String>> alterConfigs(
             ConfigResource resource, Map<String, Optional<String>> changes, boolean validateOnly);
@@ -200,27 +213,33 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     }
 
     /**
-     * Has leaders elected.
+     * Elects partition leaders.
      *
-     * @param unclean false: preferred leaders. True: for partitions without a leader the replica
-     *     with the largest log that is up; committed records that it lacks are lost
-     * @param partitions empty: all
-     * @return one outcome each; of all partitions only those where something was to be done
+     * @param unclean if false, elects the preferred leaders. If true, elects the running replica
+     *     with the largest log for each partition without a leader; committed records that this
+     *     replica lacks are lost
+     * @param partitions if empty, all partitions
+     * @return one outcome for each requested partition or, for all partitions, only those that
+     *     needed an election
      */
     CompletableFuture<List<ElectionOutcome>> electLeaders(
             boolean unclean, List<TopicPartition> partitions);
 
     /**
-     * Begins or cancels reassignments, all or none. They go on by themselves, and pin their
+     * Starts or cancels reassignments atomically. They continue in the background, and pin their
      * partitions: the balancer leaves an explicit assignment in place.
      *
-     * @param targets the replicas when it is done; empty: the one under way is cancelled
-     * @return how many partitions are different by it
+     * @param targets the target replicas of each partition; an empty value cancels its reassignment
+     *     in progress
+     * @return the number of partitions that the call changed
      */
     CompletableFuture<Integer> alterReplicas(
             Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly);
 
-    /** As {@link #alterReplicas}, but for targets of {@link #planReassignments}: pins nothing. */
+    /**
+     * Like {@link #alterReplicas}, but for the targets from {@link #planReassignments}. It does not
+     * pin the partitions.
+     */
     default CompletableFuture<Integer> alterPlannedReplicas(
             Map<TopicPartition, Optional<List<Integer>>> targets, boolean validateOnly) {
         return alterReplicas(targets, validateOnly);
@@ -238,116 +257,124 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
                 new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no balancer."));
     }
 
-    /** Those under way, by topic and partition. */
+    /** Lists the reassignments in progress, sorted by topic and partition. */
     CompletableFuture<List<ReassignmentDescription>> listReassignments();
 
-    /** Where replicas could go: only partitions that would change. Changes nothing. */
+    /**
+     * Proposes replica assignments without changing anything. The result has only the partitions
+     * that would change.
+     */
     CompletableFuture<SortedMap<TopicPartition, List<Integer>>> planReassignments(
             PlacementWish wish);
 
     /**
-     * Has others lead what a broker leads, and gives it nothing more until it is resumed or
-     * restarts. Refusal: BROKER_IN_USE, if partitions would refuse writes without it.
+     * Moves leadership away from a broker, and gives it no new work until it is resumed or
+     * restarts. Fails with BROKER_IN_USE if some partitions would reject writes without it.
      *
-     * @param force do it all the same
-     * @return how many partitions it leads on, because nobody else can
+     * @param force whether to drain the broker even in that case
+     * @return the number of partitions that it still leads because no other replica can
      */
     CompletableFuture<Integer> drainBroker(int brokerId, boolean force);
 
+    /** Undoes {@link #drainBroker}. */
     CompletableFuture<Void> resumeBroker(int brokerId);
 
-    /** The metadata quorum as its leader sees it. */
+    /** Describes the metadata quorum as its leader sees it. */
     CompletableFuture<ClusterDescription.Quorum> describeQuorum();
 
     /**
-     * Makes a node that is up a voter of the metadata quorum. One change of voters at a time; to
-     * ask again for what is so already does no harm and says so. Refusals: BROKER_NOT_FOUND,
-     * VOTER_NOT_ELIGIBLE, QUORUM_TOO_SMALL, QUORUM_CHANGE_IN_PROGRESS, QUORUM_CHANGE_FAILED.
+     * Adds a running node to the voters of the metadata quorum. Only one voter change runs at a
+     * time. Repeating a change is harmless, and {@link VoterChange#changed} is then false. Fails
+     * with BROKER_NOT_FOUND, VOTER_NOT_ELIGIBLE, QUORUM_TOO_SMALL, QUORUM_CHANGE_IN_PROGRESS or
+     * QUORUM_CHANGE_FAILED.
      */
     CompletableFuture<VoterChange> addVoter(int nodeId);
 
     /**
-     * Makes a voter, up or down, a node that only stores and serves. Refusals like {@link
-     * #addVoter}.
+     * Removes a node from the voters, whether it is up or down. It remains a node of the cluster.
+     * Fails like {@link #addVoter}.
      */
     CompletableFuture<VoterChange> removeVoter(int nodeId);
 
     /**
-     * Swaps a voter that lost its disk for the node that came back under its id with an empty one.
-     * Refusals like {@link #addVoter}.
+     * Replaces a voter that lost its disk with the node that restarted under the same id with an
+     * empty disk. Fails like {@link #addVoter}.
      */
     CompletableFuture<VoterChange> replaceVoter(int nodeId);
 
     /**
-     * Lets the metadata have what all nodes can read by now: the last step of an upgrade. From then
-     * on nodes that cannot read it do not start. Refusals: UPGRADE_BLOCKED (a node is down).
+     * Finalizes a rolling upgrade by raising {@code metadata.version} to the highest level that all
+     * nodes support. After that, a node that does not support this level fails to start. Fails with
+     * UPGRADE_BLOCKED if a node is down.
      *
-     * @param validateOnly changes nothing, and says what would be done
+     * @param validateOnly whether to report the result without changing anything
      */
     CompletableFuture<MetadataUpgrade> upgradeMetadata(boolean validateOnly);
 
     /**
-     * All that the cluster has agreed on at a moment, as a backup has it; consumer groups are to be
-     * asked for one by one. Refusals: QUORUM_LOST, LIMIT_EXCEEDED.
+     * Exports a consistent snapshot of the cluster's metadata for a backup. Consumer groups are not
+     * included, and must be described one by one. Fails with QUORUM_LOST or LIMIT_EXCEEDED.
      */
     CompletableFuture<ClusterBackup> exportMetadata();
 
-    /** Consumer groups, by name. */
+    /** Lists the groups, sorted by name. */
     CompletableFuture<List<GroupListing>> listGroups();
 
-    /** A consumer group with its members and offsets. Refusal: GROUP_NOT_FOUND. */
+    /** Describes a consumer group with its members and offsets. Fails with GROUP_NOT_FOUND. */
     CompletableFuture<GroupDescription> describeGroup(String group);
 
     /**
-     * A group without members goes, with its offsets. Refusals: GROUP_NOT_FOUND, GROUP_NOT_EMPTY.
+     * Deletes a group that has no members, with its offsets. Fails with GROUP_NOT_FOUND or
+     * GROUP_NOT_EMPTY.
      */
     CompletableFuture<Void> deleteGroup(String group);
 
     /**
-     * Forgets offsets of a group without members.
+     * Deletes committed offsets of a group that has no members. Fails with GROUP_NOT_FOUND or
+     * GROUP_NOT_EMPTY.
      *
-     * @return those of which there was one. Refusals: GROUP_NOT_FOUND, GROUP_NOT_EMPTY
+     * @return the partitions that had a committed offset
      */
     CompletableFuture<Set<TopicPartition>> deleteGroupOffsets(
             String group, Set<TopicPartition> partitions);
 
     /**
-     * Sets offsets of a group without members; one that is not there is made. Refusals:
-     * GROUP_NOT_EMPTY, TOPIC_NOT_FOUND, PARTITION_NOT_FOUND.
+     * Sets offsets of a group that has no members, and creates the group if it does not exist.
+     * Fails with GROUP_NOT_EMPTY, TOPIC_NOT_FOUND or PARTITION_NOT_FOUND.
      */
     CompletableFuture<Void> setGroupOffsets(
             String group, Map<TopicPartition, GroupOffset> offsets, boolean validateOnly);
 
     /**
-     * Makes ACLs, which say who may do what, all or none; those that are there already are no
-     * error. Refusals: INVALID_ARGUMENT.
+     * Creates ACLs atomically. An ACL that already exists is not an error. Fails with
+     * INVALID_ARGUMENT.
      */
     CompletableFuture<AclsCreated> createAcls(
             Collection<AclBinding> bindings, boolean validateOnly);
 
     /**
-     * Deletes the ACLs that at least one filter chooses, all or none.
+     * Atomically deletes the ACLs that match any of the filters.
      *
-     * @param validateOnly only tells which they are
-     * @return those that were deleted
+     * @param validateOnly whether to return the matching ACLs without deleting them
+     * @return the deleted ACLs
      */
     CompletableFuture<List<AclBinding>> deleteAcls(
             Collection<AclFilter> filters, boolean validateOnly);
 
-    /** The ACLs that at least one filter chooses; without filters all. In their order. */
+    /** Lists the ACLs that match any of the filters, sorted. Without filters, it lists all. */
     CompletableFuture<List<AclBinding>> listAcls(Collection<AclFilter> filters);
 
     /**
-     * Changes quotas of clients: what is not named stays as it is. Refusals: INVALID_ARGUMENT,
-     * UNKNOWN_CONFIG, INVALID_CONFIG.
+     * Changes the quotas of one entity. Those that are not named keep their values. Fails with
+     * INVALID_ARGUMENT, UNKNOWN_CONFIG or INVALID_CONFIG.
      *
-     * @param changes values by {@link io.kq.protocol.quota.QuotaKind#key}; empty: none of its own
-     *     any more
+     * @param changes the new values by {@link io.kq.protocol.quota.QuotaKind#key}; an empty one
+     *     removes that quota from the entity
      */
     CompletableFuture<Void> alterQuotas(
             QuotaEntity entity, Map<String, Optional<Long>> changes, boolean validateOnly);
 
-    /** {@link #alterQuotas} for values that need not be whole numbers. */
+    /** Like {@link #alterQuotas}, for values that need not be whole numbers. */
     default CompletableFuture<Void> alterQuotaValues(
             QuotaEntity entity, Map<String, Optional<Double>> changes, boolean validateOnly) {
         return CompletableFuture.failedFuture(
@@ -355,11 +382,11 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
                         ErrorCode.UNSUPPORTED, "This KqAdmin has only whole quotas."));
     }
 
-    /** All quotas of clients, in their order. */
+    /** Lists all client quotas, sorted by user, client id and name. */
     CompletableFuture<List<Quota>> listQuotas();
 
     /**
-     * Sets and deletes the SCRAM credentials of one user, all or none. Make a credential with
+     * Atomically sets and deletes the SCRAM credentials of one user. Create a credential with
      * {@link ScramCredential#ofPassword}; the password itself is not sent. Fails with
      * UNACCEPTABLE_CREDENTIAL, RESOURCE_NOT_FOUND, LIMIT_EXCEEDED or UPGRADE_NEEDED.
      */
@@ -387,10 +414,10 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     }
 
     /**
-     * The replicas whose logs a broker has open, by topic and partition. Fails with
+     * Lists the replicas whose logs a broker has open, sorted by topic and partition. Fails with
      * BROKER_NOT_FOUND.
      *
-     * @param topics empty: all
+     * @param topics if empty, all topics
      */
     default CompletableFuture<List<ReplicaDescription>> listReplicas(
             int brokerId, Collection<String> topics) {
@@ -398,7 +425,7 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
                 new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin cannot list replicas."));
     }
 
-    /** The producers that a partition's leader remembers, by producer id. */
+    /** Lists the producers that a partition's leader has state for, sorted by producer id. */
     default CompletableFuture<List<ProducerDescription>> listProducers(TopicPartition partition) {
         return CompletableFuture.failedFuture(
                 new RejectedException(
@@ -428,14 +455,16 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
                         ErrorCode.UNSUPPORTED, "This KqAdmin cannot remove members."));
     }
 
-    /** The transactional ids that the caller may describe, in order. */
+    /** Lists the matching transactional ids that the caller may describe, sorted. */
     default CompletableFuture<List<TransactionListing>> listTransactions(TransactionFilter filter) {
         return CompletableFuture.failedFuture(
                 new RejectedException(
                         ErrorCode.UNSUPPORTED, "This KqAdmin cannot list transactions."));
     }
 
-    /** Fails with TRANSACTIONAL_ID_NOT_FOUND. */
+    /**
+     * Describes a transactional id and its open transaction. Fails with TRANSACTIONAL_ID_NOT_FOUND.
+     */
     default CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
         return CompletableFuture.failedFuture(
                 new RejectedException(
@@ -456,7 +485,7 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     /**
      * Aborts a producer's open transaction in one partition, without its coordinator. That breaks
      * atomicity, so use it only if no coordinator knows the transaction. Succeeds if none is open,
-     * and fails if the producer has moved on since {@link #listProducers} described it.
+     * and fails if the epochs that {@link #listProducers} returned are out of date.
      */
     default CompletableFuture<Void> abortHangingTransaction(ProducerDescription producer) {
         return CompletableFuture.failedFuture(
@@ -492,7 +521,7 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
         throw new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no share groups.");
     }
 
-    /** Forgets a broker that is down and has no replicas. */
+    /** Removes the registration of a broker that is down and has no replicas. */
     CompletableFuture<Void> unregisterBroker(int brokerId);
 
     @Override

@@ -5,7 +5,10 @@ import io.kq.protocol.TopicPartition;
 import java.util.List;
 import java.util.Map;
 
-/** Reads records of partitions assigned by hand. One thread at a time, except {@link #wakeup}. */
+/**
+ * A consumer that reads manually assigned partitions, without a group. It is not thread-safe,
+ * except for {@link #wakeup}. For a member of a consumer group, use {@link KqGroupConsumer}.
+ */
 public interface KqConsumer extends KqReader {
 
     /**
@@ -18,7 +21,8 @@ public interface KqConsumer extends KqReader {
     }
 
     /**
-     * The same with Kafka's properties. The default of {@code auto.offset.reset} is {@code latest}.
+     * Starts a consumer from Kafka's properties. The default of {@code auto.offset.reset} is {@code
+     * latest}.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -28,24 +32,28 @@ public interface KqConsumer extends KqReader {
     }
 
     /**
-     * Reads these partitions from these positions, and no others. Waits for the cluster to resolve
-     * them.
+     * Replaces the assignment with these partitions, starting at these positions. Blocks until the
+     * positions are resolved to offsets.
      */
     void assign(Map<TopicPartition, Position> positions);
 
-    /** All partitions of a topic. @throws RejectedException TOPIC_NOT_FOUND, UNREACHABLE */
+    /**
+     * Returns all partitions of a topic.
+     *
+     * @throws RejectedException TOPIC_NOT_FOUND or UNREACHABLE
+     */
     List<TopicPartition> partitionsOf(String topic);
 
-    /** Offsets {@code [start, end)}. */
+    /** A range of offsets, from {@code start} (inclusive) to {@code end} (exclusive). */
     record Range(long start, long end) {}
 
     /**
-     * Where to read from.
+     * Where to start reading a partition.
      *
-     * @param value an offset or milliseconds, by kind
+     * @param value an offset or a timestamp in milliseconds, depending on the kind
      */
     record Position(Kind kind, long value) {
-        /** What a position means. */
+        /** How a position is specified. */
         public enum Kind {
             EARLIEST,
             LATEST,
@@ -60,7 +68,10 @@ public interface KqConsumer extends KqReader {
             return new Position(Kind.OFFSET, offset);
         }
 
-        /** The first record that is not older; the end if there is none. */
+        /**
+         * The first record with at least this timestamp, or the end of the partition if there is
+         * none.
+         */
         public static Position timestamp(long millis) {
             return new Position(Kind.TIMESTAMP, millis);
         }

@@ -14,22 +14,26 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A member of a consumer group: reads the partitions that are its share, from where the group has
- * come to. Partitions come and go within {@link #poll}; those that stay are read on without a
- * pause.
+ * A member of a consumer group. It reads its assigned partitions, starting at the group's committed
+ * offsets. Rebalances are incremental and take effect within {@link #poll}: the member keeps
+ * reading the partitions that it retains.
  *
- * <p>{@link #poll} throws besides: FENCED_MEMBER_EPOCH if another process joined as the same static
- * member; OFFSET_OUT_OF_RANGE if the group has no position in a partition and {@code reset} is
- * {@code NONE}, again and again until {@link #seek} says where to begin, while others are read;
- * what the coordinator refuses the group or the first subscription with, each time.
+ * <p>In addition to the errors of every consumer, {@link #poll} throws FENCED_MEMBER_EPOCH if
+ * another process has joined as the same static member. If the coordinator rejects the group or the
+ * first subscription, every poll throws that error.
+ *
+ * <p>If the group has no offset for a partition and {@code reset} is {@code NONE}, {@link #poll}
+ * keeps throwing OFFSET_OUT_OF_RANGE until {@link #seek} sets a position. The other partitions are
+ * still read.
  */
 public interface KqGroupConsumer extends KqReader {
 
     /**
-     * Starts a member. Does not wait for the cluster; joins with {@link #subscribe}.
+     * Starts a consumer, which joins its group on {@link #subscribe}. Does not wait for the
+     * cluster.
      *
-     * @param config its {@code reset} tells where a partition is read that the group has not come
-     *     to yet, and what follows when its position no longer exists
+     * @param config its {@code reset} policy applies when the group has no offset for a partition,
+     *     and when a position is out of range
      * @throws RejectedException INVALID_ARGUMENT if an address is malformed
      */
     static KqGroupConsumer open(ClientConfig client, ConsumerConfig config, GroupConfig group) {
@@ -37,8 +41,8 @@ public interface KqGroupConsumer extends KqReader {
     }
 
     /**
-     * The same with Kafka's properties, which include {@code group.id}. The default of {@code
-     * auto.offset.reset} is {@code latest}.
+     * Starts a consumer from Kafka's properties, which must include {@code group.id}. The default
+     * of {@code auto.offset.reset} is {@code latest}.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -48,51 +52,55 @@ public interface KqGroupConsumer extends KqReader {
     }
 
     /**
-     * Joins the group, or wants something else to read: that counts once the coordinator agrees. If
-     * it refuses, {@link #poll} throws why, once, and the member reads on what it did before.
+     * Joins the group, or changes the subscription. A change takes effect once the coordinator
+     * accepts it. If the coordinator rejects it, {@link #poll} throws the error once, and the
+     * member keeps its previous subscription.
      *
-     * @param listener told from now on, also of what was wanted before
+     * @param listener receives all further callbacks, including those for partitions of the
+     *     previous subscription
      */
     void subscribe(Subscription subscription, AssignmentListener listener);
 
-    /** The same without a listener. */
+    /** Subscribes without a listener. */
     default void subscribe(Subscription subscription) {
         subscribe(subscription, AssignmentListener.NONE);
     }
 
-    /** What is read now. */
+    /** Returns the partitions that this member is reading. */
     Set<TopicPartition> assignment();
 
     /**
-     * What is the member's too, but is not read yet: where it begins is being found out, or depends
-     * on a transaction that has not completed. Its {@link #position} is -1.
+     * Returns the partitions that are assigned to this member but not read yet, because their start
+     * offset is being looked up or depends on a transaction that has not completed. Their {@link
+     * #position} is -1.
      */
     Set<TopicPartition> starting();
 
     /**
-     * Commits all positions: all records that {@link #poll} has given. Waits until it is safe.
+     * Commits the offsets of all records that {@link #poll} has returned, and blocks until the
+     * commit is durable.
      *
-     * @throws RejectedException FENCED_MEMBER_EPOCH, UNKNOWN_MEMBER: a partition is another
-     *     member's, or may be; DEADLINE_EXCEEDED (indefinite)
+     * @throws RejectedException FENCED_MEMBER_EPOCH or UNKNOWN_MEMBER if a partition belongs, or
+     *     may belong, to another member; DEADLINE_EXCEEDED if the outcome is unknown
      */
     void commit();
 
-    /** The same with these offsets, for partitions of the assignment. */
+    /** Like {@link #commit()}, with these offsets for assigned partitions. */
     void commit(Map<TopicPartition, GroupOffset> offsets);
 
-    /** The same without waiting. What is said later is never overtaken. */
+    /** Like {@link #commit()}, without blocking. An earlier commit never overwrites a later one. */
     CompletableFuture<Void> commitAsync();
 
-    /** The same with these offsets. */
+    /** Like {@link #commitAsync()}, with these offsets. */
     CompletableFuture<Void> commitAsync(Map<TopicPartition, GroupOffset> offsets);
 
     /**
-     * The group's committed offsets, from its coordinator. A partition without one is left out. It
-     * waits for a transaction that has an offset for one of them, but not for {@link #commitAsync}.
-     * A group that does not exist has none, and brokers say that of a group that the caller may not
-     * describe.
+     * Fetches the group's committed offsets from its coordinator. A partition without one is
+     * omitted. The call waits for a transaction that has an offset for one of the partitions, but
+     * not for {@link #commitAsync}. The result is empty if the group does not exist, or if the
+     * caller may not describe it.
      *
-     * @param partitions any, assigned to this member or not
+     * @param partitions they need not be assigned to this member
      * @throws RejectedException TOPIC_NOT_FOUND, PERMISSION_DENIED, or the reason why there was no
      *     response within the request timeout
      */
@@ -100,7 +108,7 @@ public interface KqGroupConsumer extends KqReader {
         throw new UnsupportedOperationException("this consumer cannot fetch committed offsets");
     }
 
-    /** The same for the {@link #assignment}. */
+    /** Fetches the committed offsets of the current {@link #assignment}. */
     default Map<TopicPartition, GroupOffset> committed() {
         return committed(assignment());
     }
@@ -136,19 +144,23 @@ public interface KqGroupConsumer extends KqReader {
         throw new UnsupportedOperationException("this consumer does not support transactions");
     }
 
-    /** Why it is not in its group now, though it tries; empty: it is. Any thread. */
+    /**
+     * Returns the error that currently keeps this consumer out of its group while it retries, or
+     * empty if there is none. Any thread may call it.
+     */
     Optional<RejectedException> trouble();
 
     /**
-     * Leaves the group and frees everything. Any thread; a {@link #poll} that waits throws.
+     * Leaves the group and releases all resources. Any thread may call it, and a blocked {@link
+     * #poll} then throws.
      *
-     * <p>If the member commits by itself, a close by the thread that polled last commits all that
-     * was polled, processed or not, as Kafka's does: also at the end of a {@code try} that failed,
-     * and in a callback of a future that was complete already. A program that may stop within a
-     * poll's records commits them itself instead.
+     * <p>With auto-commit, a close by the thread that polled last commits all polled records,
+     * processed or not, as in Kafka. That includes a close at the end of a {@code try} block that
+     * threw, and one in a callback of a future that was already complete. If the application may
+     * stop partway through a poll's records, commit manually instead.
      *
-     * <p>Any other thread commits nothing, so what was polled since the last commit is read again.
-     * On the client's own thread this does not wait.
+     * <p>A close by any other thread commits nothing, so the records polled since the last commit
+     * are read again. On the client's I/O thread this method does not block.
      */
     @Override
     void close();

@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends records. Any number of threads. Order: records of one partition are written in the order of
- * the {@code send} calls of one thread, also over retries; with idempotence (the default) each
- * exactly once.
+ * A producer, which sends records to topics. It is thread-safe.
+ *
+ * <p>The records that one thread sends to one partition are written in the order of its {@code
+ * send} calls, even across retries. With idempotence, which is the default, each is written exactly
+ * once.
  */
 public interface KqProducer extends AutoCloseable {
 
@@ -22,7 +24,7 @@ public interface KqProducer extends AutoCloseable {
     }
 
     /**
-     * The same with Kafka's properties.
+     * Starts a producer from Kafka's properties.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -32,37 +34,39 @@ public interface KqProducer extends AutoCloseable {
     }
 
     /**
-     * Takes a record for sending. Returns at once unless the buffer is full or the topic is not
-     * known yet (at most {@code blockMax}).
+     * Sends a record asynchronously. It blocks only while the buffer is full or the topic's
+     * metadata is not known yet, for at most {@link ProducerConfig#blockMax}.
      *
-     * @return completes on the acknowledgement; fails with {@link
-     *     io.kq.protocol.RejectedException}. The call itself never throws one.
+     * @return a future that completes on the acknowledgement, or fails with {@link
+     *     io.kq.protocol.RejectedException}. This method itself never throws that exception
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord record);
 
     /**
-     * The same for many small records: the producer keeps nothing for each but {@code callback},
-     * which may be one and the same for all. It is told on the producer's thread and must not wait.
+     * Sends a record with a callback instead of a future, which is cheaper for many small records.
+     * The producer keeps only the callback for each record, and all records may share one. The
+     * callback runs on the producer's I/O thread, and must not block.
      */
     void send(ProducerRecord record, SendCallback callback);
 
-    /** Sends everything now and waits until each send has completed, well or not. */
+    /** Sends all buffered records now, and blocks until each send has succeeded or failed. */
     void flush();
 
     /**
-     * Partitions that have not acknowledged a record for some seconds, and why, as far as that was
-     * met: what is tried again until the delivery timeout. Waits for the producer's thread; not to
-     * be called on it.
+     * Returns the partitions that have not acknowledged a record for several seconds, with the
+     * error that the producer is retrying until the delivery timeout, if it has seen one. This
+     * method waits for the producer's I/O thread, so do not call it from a callback.
      */
     Map<TopicPartition, Stall> stalls();
 
     /**
-     * Number of partitions of a topic. @throws io.kq.protocol.RejectedException TOPIC_NOT_FOUND,
-     * UNREACHABLE
+     * Returns the number of partitions of a topic.
+     *
+     * @throws io.kq.protocol.RejectedException TOPIC_NOT_FOUND or UNREACHABLE
      */
     int partitionCount(String topic);
 
-    /** Flushes, then frees everything. Sends after it fail. */
+    /** Flushes, and then releases all resources. Later sends fail. */
     @Override
     void close();
 }

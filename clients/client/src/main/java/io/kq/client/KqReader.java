@@ -7,79 +7,91 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Reads records of the partitions that it has, however it came to them. One thread at a time,
- * except {@link #wakeup} and where a method says so.
+ * The methods that {@link KqConsumer} and {@link KqGroupConsumer} share for reading their assigned
+ * partitions. A consumer is not thread-safe, except for {@link #wakeup} and the methods that say
+ * so.
  *
- * <p>The readers of a process share threads and connections once there are more of them than
- * processors. What is done at the end of a future that one of them gives is done on such a thread:
- * it must not wait, which would hold up others too.
+ * <p>Once a process has more consumers than processors, they share I/O threads and connections.
+ * Callbacks of a consumer's futures run on such a thread and must not block, or they stall other
+ * consumers too.
  */
 public interface KqReader extends AutoCloseable {
 
-    /** Goes on elsewhere in an assigned partition. */
+    /** Moves the position in an assigned partition. */
     void seek(TopicPartition partition, KqConsumer.Position position);
 
+    /** Stops returning records of these partitions until they are resumed. */
     void pause(Set<TopicPartition> partitions);
 
+    /** Resumes paused partitions. */
     void resume(Set<TopicPartition> partitions);
 
-    /** Offset of the next record that {@link #poll} gives for the partition. */
+    /** Returns the offset of the next record that {@link #poll} returns for the partition. */
     long position(TopicPartition partition);
 
     /**
-     * First and next offset of a partition now: [log start, high watermark). With {@code
-     * READ_COMMITTED} it ends at the last stable offset.
+     * Returns each partition's current log start offset and high watermark. With {@code
+     * READ_COMMITTED}, the range ends at the last stable offset.
      */
     Map<TopicPartition, KqConsumer.Range> offsets(Set<TopicPartition> partitions);
 
     /**
-     * Records that arrived, in order per partition; waits for the first one at most {@code
-     * timeout}; may be empty. An interrupted thread does not wait, and stays interrupted. Leader
-     * changes and lost nodes are retried inside, without an end: {@link #stalls} tells of them.
+     * Returns the fetched records, in order per partition. It waits up to {@code timeout} for the
+     * first one, and may return an empty list. An interrupted thread does not wait, and stays
+     * interrupted. The consumer retries indefinitely after leader changes and node failures, and
+     * {@link #stalls} reports the affected partitions.
      *
-     * @throws RejectedException TOPIC_NOT_FOUND (deleted meanwhile), OFFSET_OUT_OF_RANGE,
-     *     CORRUPT_BATCH; STORAGE_FAULT if the leader's disk is broken or its data are damaged, at
-     *     once where there is no other replica, else after the client's request timeout. All
-     *     records before were given; thrown again each time, until the partition is sought (also to
-     *     where it is: to try again), paused or no longer assigned
+     * <p>A partition's error is thrown only after all its earlier records were returned. Every poll
+     * throws it again until the partition is paused or unassigned, or until a {@link #seek}. To
+     * retry, seek to the current position.
+     *
+     * @throws RejectedException TOPIC_NOT_FOUND if the topic was deleted, OFFSET_OUT_OF_RANGE or
+     *     CORRUPT_BATCH; STORAGE_FAULT if the leader's disk has failed or its data is corrupt,
+     *     immediately if there is no other replica and otherwise after the request timeout
      */
     List<ConsumerRecord> poll(Duration timeout);
 
     /**
-     * As {@link #poll}, but keys and values are not copied: they can be read until the next poll of
-     * either kind. For who parses records at once, or wants few of them. One call gives records of
-     * one partition.
+     * Like {@link #poll}, but without copying keys and values, which stay readable only until the
+     * next poll of either kind. Use it to parse records immediately, or to keep only a few of them.
+     * One call returns records of one partition.
      */
     List<RecordView> pollViews(Duration timeout);
 
     /**
-     * Assigned partitions that cannot be read now, and why: what {@link #poll} is silent about
-     * while it goes on trying. Without those that it throws for. Any thread.
+     * Returns the assigned partitions that cannot be read now, with the errors that {@link #poll}
+     * is retrying silently. Partitions for which it throws are omitted. Any thread may call it.
      */
     Map<TopicPartition, Stall> stalls();
 
     /**
-     * Where reading had to go on elsewhere since this was asked the last time, by the reset policy:
-     * a position whose records were deleted goes on at the first one that exists, and one before
-     * which records were lost at the first one that was written since, whatever the policy says but
-     * {@code NONE}. One for each partition.
+     * Returns and clears the automatic offset resets since the last call, at most one per
+     * partition. With any reset policy except {@code NONE}, a position whose records were deleted
+     * moves to the log start offset, and a position before which records were lost moves to the
+     * first record that was written after the loss.
      */
     List<Jump> takeJumps();
 
     /**
-     * Reading went on elsewhere than behind the last record. What lies between is not given: it was
-     * deleted before it was read ({@code from < to}), or the log is another one from {@code to} on,
-     * as after the loss of its last replica ({@code from > to}).
+     * An automatic offset reset. If {@code from < to}, the records in between were deleted before
+     * the consumer read them. If {@code from > to}, the log has diverged at {@code to}, as after
+     * the loss of its last replica.
      *
-     * @param from the next offset that was to be read
-     * @param to the next one that is
+     * @param from the position before the reset
+     * @param to the position after the reset
      */
     record Jump(TopicPartition partition, long from, long to) {}
 
-    /** Makes the current or next {@link #poll} return at once. Any thread. */
+    /**
+     * Makes the current or next {@link #poll} return immediately. Unlike in Kafka, that poll does
+     * not throw. Any thread may call it.
+     */
     void wakeup();
 
-    /** Ends it and frees everything. In a callback it returns before that is done. */
+    /**
+     * Closes the consumer and releases all resources. In a callback, it returns without waiting for
+     * that.
+     */
     @Override
     void close();
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A worker of a queue: a member of a share group. The members take records from the same
- * partitions, and nothing is acknowledged unless the application says so.
+ * A member of a share group (KIP-932), which consumes topics as a queue. The members receive
+ * records from the same partitions, and the application acknowledges each record explicitly.
  *
  * <pre>{@code
  * try (KqShareConsumer queue = KqShareConsumer.open(client, ShareConfig.of("workers", "jobs"))) {
@@ -24,8 +24,8 @@ import java.util.Set;
  * }
  * }</pre>
  *
- * One thread at a time may poll. The other methods, and those of a {@link Delivery}, are for any
- * thread, so the records can be processed by a pool.
+ * Only one thread at a time may poll. The other methods, and those of a {@link Delivery}, are
+ * thread-safe, so a thread pool can process the records.
  */
 public interface KqShareConsumer extends AutoCloseable {
 
@@ -39,7 +39,7 @@ public interface KqShareConsumer extends AutoCloseable {
     }
 
     /**
-     * The same with Kafka's properties, which include {@code group.id}.
+     * Starts a consumer from Kafka's properties, which must include {@code group.id}.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -50,9 +50,9 @@ public interface KqShareConsumer extends AutoCloseable {
 
     /**
      * Acquires up to {@link ShareConfig#recordsMax} records, and waits at most {@code timeout} for
-     * the first. Records of earlier polls stay locked. Leader changes, lost nodes and missing
-     * topics are retried without an end; {@link #trouble} reports them. An interrupted thread does
-     * not wait, and stays interrupted.
+     * the first. Records of earlier polls stay locked. The consumer retries indefinitely after
+     * leader changes, node failures and missing topics, and {@link #trouble} reports them. An
+     * interrupted thread does not wait, and stays interrupted.
      *
      * @throws RejectedException PERMISSION_DENIED; LIMIT_EXCEEDED if the group is full;
      *     GROUP_NOT_FOUND if the id belongs to a consumer group; UPGRADE_NEEDED. The next poll
@@ -60,12 +60,15 @@ public interface KqShareConsumer extends AutoCloseable {
      */
     List<Delivery> poll(Duration timeout);
 
-    /** The same with another limit, such as the number of idle threads in a pool. */
+    /**
+     * Like {@link #poll(Duration)} with another record limit, such as the number of idle threads in
+     * a pool.
+     */
     List<Delivery> poll(int recordsMax, Duration timeout);
 
     /**
-     * Waits until the brokers have answered every acknowledgement made before this call. If it
-     * returns, all since the last commit are stored.
+     * Blocks until the brokers have responded to every earlier acknowledgement. If it returns
+     * normally, all acknowledgements since the last commit are stored.
      *
      * @throws RejectedException the first failure since the last commit, as in {@link
      *     Delivery#acknowledge}. The other acknowledgements are not affected, and the consumer
@@ -73,16 +76,19 @@ public interface KqShareConsumer extends AutoCloseable {
      */
     void commit();
 
-    /** Why the consumer cannot receive records now, though it tries; empty: it can. */
+    /**
+     * Returns the error that currently keeps the consumer from receiving records while it retries,
+     * or empty if there is none.
+     */
     Optional<RejectedException> trouble();
 
-    /** Makes the current or next {@link #poll} return at once. */
+    /** Makes the current or next {@link #poll} return immediately. */
     void wakeup();
 
     /**
      * Waits for the acknowledgements in flight, releases all other records, and leaves the group.
-     * Each released record has used up one delivery. A {@link #poll} that waits throws. On the
-     * client's own thread this waits for nothing.
+     * Each released record has used up one delivery. A blocked {@link #poll} throws. On the
+     * client's I/O thread this method does not block.
      */
     @Override
     void close();

@@ -30,7 +30,7 @@ public interface KqTransactionalProducer extends KqProducer {
     }
 
     /**
-     * The same with Kafka's properties, which include {@code transactional.id}.
+     * Starts a producer from Kafka's properties, which must include {@code transactional.id}.
      *
      * @param properties a {@link java.util.Properties} or a map; see {@link ClientProperties}
      * @throws IllegalArgumentException if a key is unknown, or a value is invalid or missing
@@ -70,12 +70,15 @@ public interface KqTransactionalProducer extends KqProducer {
     /** Fails the records that are not acknowledged yet, and aborts the transaction. */
     void abortTransaction();
 
-    /** Any thread. A record that fails changes it to MUST_ABORT at any time. */
+    /**
+     * Returns the producer's state, which a failed send can change to MUST_ABORT at any time. Any
+     * thread may call it.
+     */
     TransactionState state();
 
     /**
-     * Aborts an open transaction, waiting at most five seconds for that, and frees everything. Any
-     * thread.
+     * Aborts an open transaction, waiting at most five seconds for that, and releases all
+     * resources. Any thread may call it.
      */
     @Override
     void close();

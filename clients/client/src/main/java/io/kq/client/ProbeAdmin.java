@@ -6,7 +6,7 @@ import io.kq.protocol.RejectedException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The part of {@link KqAdmin} that tests the cluster by using it. */
+/** The part of {@link KqAdmin} that tests the cluster end to end. */
 public interface ProbeAdmin {
 
     /**

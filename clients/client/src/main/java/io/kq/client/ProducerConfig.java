@@ -6,21 +6,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a producer batches and what an acknowledgement means.
+ * The batching and durability settings of a producer. Instances are immutable.
  *
  * @param acks when a send is acknowledged
- * @param idempotent retries never write twice; with {@link Acks#ALL} only
- * @param linger longest wait of a batch for more records. It waits only where they come so densely
- *     that at least five would join in that time; a lone record goes at once. Zero: never for that,
- *     which is up to a millisecond faster and costs a cluster several times the CPU at ten thousand
- *     records a second
- * @param batchBytesMax size at which a batch is sent at once
- * @param bufferBytesMax records that wait to be sent; a full buffer makes {@code send} wait
- * @param blockMax how long {@code send} waits for room or for metadata
- * @param deliveryTimeout after it a send that is not acknowledged fails. While the leader holds the
- *     client to a quota it does not pass, and neither does {@code blockMax} for room: who is over a
- *     quota is slow, and loses nothing
- * @param compression of batches
+ * @param idempotent whether retries are deduplicated; requires {@link Acks#ALL}
+ * @param linger the longest time that a batch waits for more records. A batch waits only if records
+ *     arrive fast enough for at least five to join it in that time, so a single record is sent
+ *     immediately. Zero never waits, which is up to a millisecond faster, but costs the cluster
+ *     several times the CPU at ten thousand records a second
+ * @param batchBytesMax the size at which a batch is sent immediately
+ * @param bufferBytesMax the size of the buffer for unsent records; {@code send} blocks while it is
+ *     full
+ * @param blockMax how long {@code send} blocks for buffer space or for metadata
+ * @param deliveryTimeout the time after which an unacknowledged send fails. While the leader
+ *     throttles the client, neither this timeout nor the wait for buffer space expires, so
+ *     exceeding a quota slows a producer down but loses no records
+ * @param compression the codec for batches
  */
 public record ProducerConfig(
         Acks acks,
@@ -41,14 +42,14 @@ public record ProducerConfig(
         deliveryTimeout = Waits.bounded("deliveryTimeout", deliveryTimeout);
     }
 
-    /** When a send is acknowledged. */
+    /** When a send is acknowledged, as with Kafka's {@code acks} of 0, 1 and all. */
     public enum Acks {
         NONE,
         LEADER,
         ALL
     }
 
-    /** Codecs of batches. */
+    /** The compression codecs for batches. */
     public enum Compression {
         NONE,
         GZIP,
@@ -58,8 +59,8 @@ public record ProducerConfig(
     }
 
     /**
-     * acks=all, idempotent, 1 ms of linger, 256 KiB batches, 32 MiB buffer, 60 s to block, 120 s to
-     * deliver, no compression.
+     * Returns the defaults: acks=all, idempotence, a linger of 1 ms, 256 KiB batches, a 32 MiB
+     * buffer, 60 s to block, a delivery timeout of 120 s, and no compression.
      */
     public static ProducerConfig defaults() {
         return new ProducerConfig(
@@ -83,12 +84,12 @@ public record ProducerConfig(
         return new Builder(this);
     }
 
-    /** Sets the components by name. One thread at a time. */
+    /** Builds a {@link ProducerConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Acks acks;
 
-        /** Empty: whenever {@link #acks} allows it. */
+        /** If empty, the producer is idempotent whenever {@link #acks} allows it. */
         private Optional<Boolean> idempotent;
 
         private Duration linger;
@@ -112,7 +113,10 @@ public record ProducerConfig(
             compression = from.compression;
         }
 
-        /** {@code acks}. Other than {@code ALL}, it turns off idempotence unless that is set. */
+        /**
+         * Sets {@code acks}. A value other than {@code ALL} turns off idempotence, unless that is
+         * set explicitly.
+         */
         public Builder acks(Acks value) {
             acks = Objects.requireNonNull(value);
             return this;
@@ -161,9 +165,9 @@ public record ProducerConfig(
         }
 
         /**
-         * The settings so far.
+         * Builds the config.
          *
-         * @throws IllegalArgumentException if one is out of range, or two contradict each other
+         * @throws IllegalArgumentException if a setting is out of range, or two settings conflict
          */
         public ProducerConfig build() {
             Sizes.requirePositive("batchBytesMax", batchBytesMax);

@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record to be sent. Byte arrays belong to the producer until the send completes and must not be
- * changed.
+ * A record to send. Its byte arrays belong to the producer until the send completes, and must not
+ * be changed.
  *
- * @param partition -1: by the key's murmur2 hash as Kafka's default partitioner, round robin
- *     without a key
- * @param timestampMillis -1: now
+ * @param partition the partition, or -1 to let the producer choose: by the key's murmur2 hash, like
+ *     Kafka's default partitioner, or round-robin without a key
+ * @param timestampMillis the timestamp, or -1 for the current time
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ProducerRecord(
@@ -29,24 +29,24 @@ public record ProducerRecord(
         headers = List.copyOf(headers);
     }
 
-    /** Without a key. */
+    /** Creates a record without a key. */
     public static ProducerRecord of(String topic, byte[] value) {
         return new ProducerRecord(topic, -1, null, value, List.of(), -1);
     }
 
-    /** With a key: all records of one key land in one partition, in order. */
+    /** Creates a record with a key. All records with the same key go to one partition, in order. */
     public static ProducerRecord of(String topic, byte @Nullable [] key, byte @Nullable [] value) {
         return new ProducerRecord(topic, -1, key, value, List.of(), -1);
     }
 
-    /** To a partition that the caller has chosen. */
+    /** Creates a record for a specific partition. */
     public static ProducerRecord to(
             String topic, int partition, byte @Nullable [] key, byte @Nullable [] value) {
         return new ProducerRecord(topic, partition, key, value, List.of(), -1);
     }
 
     /**
-     * The same record, which a share group delivers no sooner than this long from now.
+     * Returns a copy that a share group delivers no sooner than this long from now.
      *
      * @throws IllegalArgumentException if the delay is negative
      * @see #deliverAt
@@ -59,9 +59,9 @@ public record ProducerRecord(
     }
 
     /**
-     * The same record with this time in the header {@code kq.deliver.at}. A share group that sets
-     * {@code share.delivery.delay.ms}, also to 0, delivers it no sooner. Other consumers get it at
-     * once.
+     * Returns a copy with this time in the header {@code kq.deliver.at}. A share group that sets
+     * {@code share.delivery.delay.ms}, even to 0, delivers it no sooner. Other consumers get it
+     * immediately.
      *
      * @throws IllegalArgumentException if the time is not in the years 1970 to 9999
      */

@@ -1,7 +1,7 @@
 package io.kq.client;
 
 /**
- * Where a sent record is.
+ * The partition, offset and timestamp of an acknowledged record.
  *
  * @param offset -1 with acks=none
  * @param timestampMillis the log append time if the broker reported one; otherwise the record's own

@@ -9,8 +9,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record whose key and value are still in its reader's memory, and can be read there until that
- * reader's next poll. All else stays valid. Of the thread that polls.
+ * A consumed record whose key and value point into the consumer's buffer, and are readable only
+ * until that consumer's next poll. Its other fields stay valid. Use it only on the thread that
+ * polls.
  *
  * @see KqReader#pollViews
  */
@@ -53,35 +54,35 @@ public final class RecordView {
         return timestampMillis;
     }
 
-    /** Whether the timestamp is the broker's and not the producer's. */
+    /** Whether the broker, rather than the producer, set the timestamp. */
     public boolean logAppendTime() {
         return logAppendTime;
     }
 
-    /** Copies, in order. */
+    /** Returns the headers in order. They are copies, and stay valid after the next poll. */
     public List<RecordHeader> headers() {
         return headers;
     }
 
-    /** Null if there is none; else as {@link #value}. */
+    /** Returns the key as {@link #value} returns the value, or null if the record has none. */
     public @Nullable ByteBuffer key() {
         return bytes().key();
     }
 
     /**
-     * A new read-only buffer, from position 0 to its limit; null for a tombstone. It must not be
-     * kept: from the next poll on it may show other records' bytes.
+     * Returns the value in a new read-only buffer, from position 0 to its limit, or null for a
+     * tombstone. Do not keep the buffer: after the next poll it may show other records' bytes.
      *
-     * @throws IllegalStateException the reader has polled again
+     * @throws IllegalStateException if the consumer has polled again
      */
     public @Nullable ByteBuffer value() {
         return bytes().value();
     }
 
     /**
-     * The same record, to keep or to give to another thread.
+     * Returns a copy that can be kept or passed to another thread.
      *
-     * @throws IllegalStateException the reader has polled again
+     * @throws IllegalStateException if the consumer has polled again
      */
     public ConsumerRecord copy() {
         return new ConsumerRecord(

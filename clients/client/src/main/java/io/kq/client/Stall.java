@@ -4,9 +4,10 @@ import io.kq.protocol.RejectedException;
 import java.time.Duration;
 
 /**
- * Why nothing comes of a partition, or nothing goes into it.
+ * Why a partition currently cannot be read or written.
  *
- * @param why what was met last, such as NO_LEADER or UNREACHABLE
- * @param lasts since it was first seen; for writing, since the oldest record that waits was sent
+ * @param why the latest error, such as NO_LEADER or UNREACHABLE
+ * @param lasts the time since the stall was first seen or, for a producer, since the oldest waiting
+ *     record was sent
  */
 public record Stall(RejectedException why, Duration lasts) {}

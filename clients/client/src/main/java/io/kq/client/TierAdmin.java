@@ -16,16 +16,16 @@ import java.util.concurrent.CompletableFuture;
 public interface TierAdmin {
 
     /**
-     * The local size, remote size and upload lag of each partition, by partition; none if the topic
-     * is not tiered. Fails with TOPIC_NOT_FOUND.
+     * Returns the local size, remote size and upload lag of each partition, sorted by partition.
+     * The list is empty if the topic is not tiered. Fails with TOPIC_NOT_FOUND.
      */
     default CompletableFuture<List<TierDescription>> describeTiers(String topic) {
         return unsupported();
     }
 
     /**
-     * One offset for each partition, also of a topic that is not tiered. Nodes before 0.3.0 reject
-     * it with INVALID_ARGUMENT.
+     * Returns the given tier offset of each partition, even if its topic is not tiered. Nodes
+     * before 0.3.0 reject the call with INVALID_ARGUMENT.
      */
     default CompletableFuture<Map<TopicPartition, Long>> listTierOffsets(
             Set<TopicPartition> partitions, TierOffset offset) {
@@ -33,8 +33,8 @@ public interface TierAdmin {
     }
 
     /**
-     * Who keeps a topic's records beyond their retention or compaction, by partition. Needs kq
-     * 0.6.0. Fails with TOPIC_NOT_FOUND.
+     * Lists the holds that keep a topic's records from retention or compaction, sorted by
+     * partition. Needs kq 0.6.0. Fails with TOPIC_NOT_FOUND.
      */
     default CompletableFuture<List<HoldDescription>> describeHolds(String topic) {
         return unsupported();
@@ -45,33 +45,35 @@ public interface TierAdmin {
         throw new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin has no tiered storage.");
     }
 
-    /** Newest first; none without the continuous backup. */
+    /** Lists the restore points, newest first. There are none without the continuous backup. */
     default CompletableFuture<List<RestorePoint>> listRestorePoints() {
         return unsupported();
     }
 
     /**
-     * Erases a topic's records before its log start offsets from all restore points, for good.
-     * Needs kq 0.5.0. Fails with TOPIC_NOT_FOUND, or FAILED_PRECONDITION without the continuous
-     * backup, or if restores could still bring other records of that name back.
+     * Permanently erases a topic's records before its log start offsets from all restore points.
+     * Needs kq 0.5.0. Fails with TOPIC_NOT_FOUND, or with FAILED_PRECONDITION if there is no
+     * continuous backup or a restore could still bring back other records of that topic name.
      */
     default CompletableFuture<Void> purgeDeletedRecords(String topic) {
         return purgeDeletedRecords(topic, /* force= */ false).thenAccept(remaining -> {});
     }
 
     /**
-     * The same, with a sentence for each place where records stay. Nodes before 0.6.0 name none.
+     * Like {@link #purgeDeletedRecords(String)}, and returns a sentence for each place where
+     * records remain. Nodes before 0.6.0 return none.
      *
-     * @param force whether to purge although restores can still bring records back: from a deleted
-     *     topic or copy of that name, or the earlier values of a compacted topic's keys
+     * @param force whether to purge even if a restore could still bring records back: from a
+     *     deleted topic or copy of that name, or the earlier values of a compacted topic's keys
      */
     default CompletableFuture<List<String>> purgeDeletedRecords(String topic, boolean force) {
         return unsupported();
     }
 
     /**
-     * A sentence for each place where records of a topic name stay after a purge: deleted topics of
-     * that name, topics that were restored from it, and the bucket's old versions. Needs kq 0.6.0.
+     * Returns a sentence for each place where records of a topic name remain after a purge: deleted
+     * topics of that name, topics that were restored from it, and the bucket's old versions. Needs
+     * kq 0.6.0.
      */
     default CompletableFuture<List<String>> listRemainingCopies(String topic) {
         return unsupported();

@@ -26,7 +26,7 @@ public record TransactionConfig(String transactionalId, Duration timeout) {
         }
     }
 
-    /** With a timeout of 60 s. */
+    /** Returns a config with a timeout of 60 s. */
     public static TransactionConfig of(String transactionalId) {
         return new TransactionConfig(transactionalId, Duration.ofSeconds(60));
     }

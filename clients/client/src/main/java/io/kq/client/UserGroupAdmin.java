@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 public interface UserGroupAdmin {
 
     /**
-     * Adds and removes memberships, all or none. Adding an existing one changes nothing. Fails with
+     * Adds and removes memberships atomically. Adding an existing one changes nothing. Fails with
      * RESOURCE_NOT_FOUND if a removed one does not exist, and with INVALID_ARGUMENT, LIMIT_EXCEEDED
      * or UPGRADE_NEEDED.
      */
@@ -23,7 +23,10 @@ public interface UserGroupAdmin {
         return CompletableFuture.failedFuture(unsupported());
     }
 
-    /** The stored memberships, by group and user. Those that tokens claim are not stored. */
+    /**
+     * Lists the stored memberships, sorted by group and user. Memberships from token claims are not
+     * stored.
+     */
     default CompletableFuture<List<UserMembership>> listMemberships() {
         return CompletableFuture.failedFuture(unsupported());
     }
