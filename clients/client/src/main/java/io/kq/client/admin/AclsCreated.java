@@ -3,10 +3,10 @@ package io.kq.client.admin;
 import java.util.List;
 
 /**
- * What became of new ACLs.
+ * The result of creating ACLs.
  *
- * @param count those that were not there before
- * @param warnings for a person
+ * @param count the number of ACLs that did not exist before
+ * @param warnings human-readable warnings
  */
 public record AclsCreated(int count, List<String> warnings) {
 

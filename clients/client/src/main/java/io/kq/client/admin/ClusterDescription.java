@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The cluster as one node sees it.
  *
- * @param answeredBy the node that was asked
- * @param version grows with each change of the metadata
+ * @param answeredBy the id of the node that responded
+ * @param version the metadata version, which increases with every change
  * @param brokers all registered nodes, including controller-only ones
  * @param controllerOnlyIds the nodes that never host replicas
  */
@@ -40,19 +40,20 @@ public record ClusterDescription(
         return brokers.stream().filter(broker -> !isControllerOnly(broker.id())).toList();
     }
 
-    /** The same with the quorum as another node sees it. */
+    /** Returns a copy with another view of the quorum. */
     public ClusterDescription with(Quorum other) {
         return new ClusterDescription(
                 clusterId, answeredBy, version, brokers, other, topicCount, controllerOnlyIds);
     }
 
     /**
-     * One broker and what it stores.
+     * A broker with its replica counts and disk usage.
      *
-     * @param draining up, but it gets no leaderships: it is about to stop, or was drained
-     * @param diskUsedBytes -1: it did not answer
-     * @param directories its data directories, in the order of its settings; empty: it did not
-     *     answer
+     * @param draining whether it is up but not elected leader, because it is shutting down or was
+     *     drained
+     * @param diskUsedBytes -1 if the broker did not respond
+     * @param directories its data directories, in their configured order; empty if the broker did
+     *     not respond
      */
     public record BrokerDescription(
             int id,
@@ -73,10 +74,10 @@ public record ClusterDescription(
         }
     }
 
-    /** Whether a broker takes part. */
+    /** The state of a broker. */
     public enum NodeState {
         UP,
-        /** Up, and without leaderships where others can have them. */
+        /** Up, but it leads only the partitions that no other replica can lead. */
         DRAINING,
         DOWN
     }
@@ -84,10 +85,10 @@ public record ClusterDescription(
     /**
      * One data directory of a broker.
      *
-     * @param problem why it takes no writes; empty if it does
-     * @param quarantinedCount those of its partitions that are damaged and not served
-     * @param freeBytes of its file system, -1: it does not say
-     * @param totalBytes of its file system, -1: it does not say
+     * @param problem why the directory rejects writes; empty if it is writable
+     * @param quarantinedCount the number of its partitions that are corrupt and not served
+     * @param freeBytes the free space of its file system, or -1 if unknown
+     * @param totalBytes the size of its file system, or -1 if unknown
      */
     public record DirectoryDescription(
             String path,
@@ -99,16 +100,16 @@ public record ClusterDescription(
             long freeBytes,
             long totalBytes) {}
 
-    /** Whether a data directory takes writes. */
+    /** Whether a data directory accepts writes. */
     public enum DirectoryState {
-        /** A newer broker said something that this client does not know. */
+        /** A newer broker reported a state that this client does not know. */
         UNKNOWN,
         WRITABLE,
-        /** Writes are refused until there is space. */
+        /** Writes fail until there is free space. */
         FULL,
-        /** Writes are refused until the broker is started anew. */
+        /** Writes fail until the broker restarts. */
         FAILED,
-        /** It could not be opened. */
+        /** The directory could not be opened. */
         OFFLINE
     }
 
@@ -116,15 +117,15 @@ public record ClusterDescription(
     public record Quorum(int leader, long term, long committedIndex, List<Voter> voters) {}
 
     /**
-     * One voter.
+     * A voter of the metadata quorum.
      *
-     * @param lag -1 if not known
-     * @param directoryId which of the logs that the node had in its life votes: another one after
-     *     each loss of a disk and each joining; empty if not known
+     * @param lag how many entries it is behind the leader, or -1 if unknown
+     * @param directoryId identifies the Raft log with which the node votes, and changes whenever
+     *     the node loses its disk or joins the quorum; empty if unknown
      */
     public record Voter(int id, String address, long lag, boolean up, String directoryId) {}
 
-    /** Whether all is well; problems are one sentence each. */
+    /** A summary of the cluster's health. Each problem is one sentence. */
     public record Health(
             boolean healthy,
             List<String> problems,

@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * One config with its value.
  *
- * @param readOnly it is not changed while the node runs
- * @param sensitive its value is not told
- * @param synonyms all values that there are, the one that counts first
+ * @param readOnly whether it cannot be changed while the node runs
+ * @param sensitive whether its value is withheld
+ * @param synonyms the value from every source, in order of precedence; the first is in effect
  */
 public record ConfigDescription(
         String name,
@@ -23,15 +23,15 @@ public record ConfigDescription(
 
     /** Where a value comes from. */
     public enum Source {
-        /** A newer node said something that this client does not know. */
+        /** A newer node reported a source that this client does not know. */
         UNKNOWN,
         /** Set for the topic. */
         TOPIC,
-        /** Set for the broker while it runs. */
+        /** Set dynamically for the broker. */
         BROKER,
-        /** Set for all brokers while they run. */
+        /** Set dynamically for all brokers. */
         ALL_BROKERS,
-        /** What the node was started with. */
+        /** Set statically, when the node started. */
         NODE,
         DEFAULT,
         /** Set for the group. */

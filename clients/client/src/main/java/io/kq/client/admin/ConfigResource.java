@@ -1,14 +1,13 @@
 package io.kq.client.admin;
 
 /**
- * What has configs.
+ * A topic, broker or group whose configs are described or changed.
  *
- * @param name a topic's name, a group's id or a broker's id; empty: all brokers that have nothing
- *     of their own
+ * @param name a topic name, a group id or a broker id; empty for {@link #allBrokers}
  */
 public record ConfigResource(Type type, String name) {
 
-    /** Kinds of what has configs. */
+    /** The kinds of resources that have configs. */
     public enum Type {
         TOPIC,
         BROKER,
@@ -28,7 +27,7 @@ public record ConfigResource(Type type, String name) {
         return new ConfigResource(Type.BROKER, Integer.toString(id));
     }
 
-    /** What counts for each broker that was given nothing of its own. */
+    /** The cluster-wide default, which applies to brokers without their own value. */
     public static ConfigResource allBrokers() {
         return new ConfigResource(Type.BROKER, "");
     }

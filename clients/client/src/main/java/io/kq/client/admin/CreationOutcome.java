@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the creation of one topic among others came to.
+ * The result of creating one of several topics.
  *
- * @param created false without a refusal: it existed, or was only validated
- * @param warnings for a person
- * @param refusal if it is not {@code definite}, it may have been created
+ * @param created false without an error if the topic already existed, or the request was only
+ *     validated
+ * @param warnings human-readable warnings
+ * @param refusal the error, if any. Unless it is {@code definite}, the topic may have been created
  */
 public record CreationOutcome(
         boolean created, List<String> warnings, Optional<RejectedException> refusal) {}

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A record that a share group gave up.
+ * A record that a share group has written to its dead-letter topic.
  *
- * @param partition of the dead-letter topic
- * @param offset in that partition
- * @param timestampMillis of the dead letter
- * @param cause the broker's words for why it was given up
+ * @param partition the partition of the dead-letter topic
+ * @param offset the offset in that partition
+ * @param timestampMillis the timestamp of the dead letter
+ * @param cause the broker's reason for making it a dead letter
  * @param redriven whether a redrive has sent it back or skipped it
  * @param original the key, value and headers, from the dead letter's copy or from the source
  * @param problem why there is no original
@@ -29,14 +29,15 @@ public record DeadLetter(
         Optional<BatchRecord> original,
         Optional<RejectedException> problem) {
 
-    /** Where the record was. */
+    /** The partition and offset of the original record. */
     public record Source(TopicPartition partition, long offset) {}
 
     /**
-     * Some dead letters, by partition and offset. A page can be empty without being the last.
+     * A page of dead letters, sorted by partition and offset. A page can be empty without being the
+     * last.
      *
      * @param topic the dead-letter topic
-     * @param nextToken empty: this is the last page
+     * @param nextToken empty if this is the last page
      * @param ends the end offset of each partition of that topic
      */
     public record Page(

@@ -6,7 +6,7 @@ import java.util.UUID;
 /**
  * A deleted topic whose records are still in the object store.
  *
- * @param purgeAt until then it can be restored
+ * @param purgeAt the time until which it can be restored
  * @param offsetCount includes the offsets of transaction markers and compacted records
  */
 public record DeletedTopic(

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A deleted topic with what a cluster reports of it from {@code metadata.version} 9 on.
+ * A deleted topic, with the details that a cluster reports from {@code metadata.version} 9 on.
  *
- * @param groupCount how many groups a restore gives their positions
- * @param lostOffsetCount the topic's offsets that the object store lacks
+ * @param groupCount the number of groups whose offsets a restore brings back
+ * @param lostOffsetCount the number of the topic's offsets that are missing from the object store
  * @param pointAt for a copy from a restore point, the point's time
- * @param warnings what it comes back without, for people
+ * @param warnings human-readable warnings about what a restore would not bring back
  */
 public record DeletedTopicDescription(
         DeletedTopic topic,

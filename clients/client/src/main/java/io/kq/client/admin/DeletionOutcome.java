@@ -4,19 +4,20 @@ import io.kq.protocol.RejectedException;
 import java.util.Optional;
 
 /**
- * What deleting records of one partition came to.
+ * The result of deleting records from one partition.
  *
- * @param logStartOffset the first offset that still exists; -1 if it was refused
- * @param refusal if it is not {@code definite}, they may have been deleted
+ * @param logStartOffset the log start offset after the deletion, or -1 on error
+ * @param refusal the error, if any. Unless it is {@code definite}, the records may have been
+ *     deleted
  */
 public record DeletionOutcome(long logStartOffset, Optional<RejectedException> refusal) {
 
-    /** They are gone. */
+    /** A successful deletion. */
     public static DeletionOutcome done(long logStartOffset) {
         return new DeletionOutcome(logStartOffset, Optional.empty());
     }
 
-    /** They are there, or nobody knows. */
+    /** A deletion that failed, or whose outcome is unknown. */
     public static DeletionOutcome refused(RejectedException why) {
         return new DeletionOutcome(-1, Optional.of(why));
     }

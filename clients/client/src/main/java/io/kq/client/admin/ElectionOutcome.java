@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an election came to for one partition.
+ * The result of a leader election for one partition.
  *
- * @param elected false without a refusal: it was led as asked for, or had a leader
- * @param leader who leads now, -1: nobody
+ * @param elected false without an error if no election was needed: the partition already had its
+ *     preferred leader or, for an unclean election, any leader
+ * @param leader the current leader, or -1 if there is none
  * @param lost what an unclean election may have lost
  */
 public record ElectionOutcome(
@@ -22,8 +23,10 @@ public record ElectionOutcome(
     /**
      * What an unclean election may have lost.
      *
-     * @param logEndOffset where the new leader's log ends: what was committed from there on
-     * @param complete replicas that had all of it; it is cut off when they come back
+     * @param logEndOffset the new leader's log end offset; any records committed at or after it are
+     *     lost
+     * @param complete the replicas that had all committed records, which truncate their logs when
+     *     they return
      * @param runningLogs the readable logs of the running replicas, including the new leader's;
      *     empty if the controller is older than 0.3.0
      */

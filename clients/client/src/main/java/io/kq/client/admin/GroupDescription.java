@@ -14,11 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A consumer group.
+ * A consumer group with its members and offsets.
  *
- * @param epoch grows whenever partitions are shared anew
- * @param reason why they were the last time
- * @param offsets that are committed
+ * @param epoch the group epoch, which increases with every rebalance
+ * @param reason the cause of the last rebalance
+ * @param offsets the committed offsets
  */
 public record GroupDescription(
         GroupListing listing,
@@ -34,12 +34,12 @@ public record GroupDescription(
     }
 
     /**
-     * A member.
+     * A member of the group.
      *
-     * @param instanceId empty: it is not known again when it comes back
-     * @param assigned what it may read
-     * @param revoking what it was told to let go
-     * @param target what it will have
+     * @param instanceId its {@code group.instance.id}; empty unless it is a static member
+     * @param assigned the partitions that it may read
+     * @param revoking the partitions that it has been asked to release
+     * @param target its target assignment
      */
     public record Member(
             String memberId,
@@ -63,7 +63,7 @@ public record GroupDescription(
     /**
      * A committed offset.
      *
-     * @param offset of the next record to be read
+     * @param offset the offset of the next record to read
      * @param author CLIENT, MIRROR or COORDINATOR; empty if it was not recorded, as for a client's
      *     commit in a topic that was never mirrored
      */
@@ -80,7 +80,7 @@ public record GroupDescription(
         }
     }
 
-    /** The member that has the partition, or is about to let it go. */
+    /** Returns the member that is assigned the partition, or is still revoking it. */
     public Optional<Member> owner(TopicPartition partition) {
         return members.stream()
                 .filter(
@@ -90,7 +90,7 @@ public record GroupDescription(
                 .findFirst();
     }
 
-    /** All partitions that are someone's or have an offset. */
+    /** Returns all partitions that have an owner or a committed offset. */
     public SortedSet<TopicPartition> partitions() {
         SortedSet<TopicPartition> all = new TreeSet<>(offsets.keySet());
         for (Member member : members) {
@@ -100,7 +100,7 @@ public record GroupDescription(
         return all;
     }
 
-    /** Offsets alone. */
+    /** Returns the committed offsets without their metadata. */
     public Map<TopicPartition, Long> committed() {
         Map<TopicPartition, Long> committed = new TreeMap<>();
         offsets.forEach((partition, at) -> committed.put(partition, at.offset()));

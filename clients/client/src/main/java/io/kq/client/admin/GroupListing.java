@@ -1,14 +1,14 @@
 package io.kq.client.admin;
 
 /**
- * A consumer group in a list.
+ * A summary of a group.
  *
  * @param type "consumer", "classic" for a group that uses Kafka's classic protocol, or "share"
  * @param state as Kafka names it: Empty, Reconciling, Stable, and for a classic group
  *     PreparingRebalance and CompletingRebalance
- * @param coordinatorId the node that coordinates it
- * @param protocolType what the members share, such as "consumer" or "connect"; empty for a classic
- *     group that has never had a member
+ * @param coordinatorId the id of the group's coordinator
+ * @param protocolType the members' protocol type, such as "consumer" or "connect"; empty for a
+ *     classic group that has never had a member
  */
 public record GroupListing(
         String group,
@@ -18,7 +18,7 @@ public record GroupListing(
         int memberCount,
         String protocolType) {
 
-    /** A group of consumers. */
+    /** Creates a listing with the protocol type "consumer". */
     public GroupListing(
             String group, String type, String state, int coordinatorId, int memberCount) {
         this(group, type, state, coordinatorId, memberCount, "consumer");
@@ -34,7 +34,7 @@ public record GroupListing(
         return type.equals("share");
     }
 
-    /** Whether its members are waiting for a new assignment, or giving up partitions. */
+    /** Whether its members are waiting for a new assignment, or revoking partitions. */
     public boolean isRebalancing() {
         return state.equals("Reconciling") || state.endsWith("Rebalance");
     }

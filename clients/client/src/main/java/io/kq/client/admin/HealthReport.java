@@ -7,11 +7,11 @@ import java.util.List;
 /**
  * The health of the cluster, with the cause of each problem and what to do about it.
  *
- * @param findings worst first: one for each problem of the summary, then notes
+ * @param findings most severe first: one for each problem of the summary, then notes
  * @param raftGroups the metadata quorum, then the coordination shards whose state is known; empty
- *     if a node of an older version answered
- * @param stale the answering node has no contact with an active controller, so its metadata may be
- *     out of date
+ *     if an older node responded
+ * @param stale whether the responding node has no contact with an active controller, so that its
+ *     metadata may be out of date
  */
 public record HealthReport(
         Health summary, List<Finding> findings, List<RaftGroup> raftGroups, boolean stale) {
@@ -32,7 +32,7 @@ public record HealthReport(
         return new HealthReport(summary, findings, List.of(), stale);
     }
 
-    /** How bad a finding is, worst first. */
+    /** The severity of a finding, most severe first. */
     public enum Severity {
         /** Something cannot be read, written or changed. */
         CRITICAL,

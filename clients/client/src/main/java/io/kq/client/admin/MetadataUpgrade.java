@@ -3,11 +3,11 @@ package io.kq.client.admin;
 import java.util.List;
 
 /**
- * What became of an upgrade of the metadata, or would.
+ * The result of a {@code metadata.version} upgrade, or of its validation.
  *
- * @param before its version until then
- * @param after its version now; the same if there was nothing to do
- * @param readers the nodes, by id
+ * @param before the version before the upgrade
+ * @param after the version after it; the same if there was nothing to upgrade
+ * @param readers the nodes, sorted by id
  */
 public record MetadataUpgrade(int before, int after, List<Reader> readers) {
 
@@ -16,9 +16,9 @@ public record MetadataUpgrade(int before, int after, List<Reader> readers) {
     }
 
     /**
-     * What a node can read.
+     * The highest {@code metadata.version} that a node supports.
      *
-     * @param softwareVersion of kq
+     * @param softwareVersion the version of kq that the node runs
      */
     public record Reader(int nodeId, String softwareVersion, int metadataVersionMax) {}
 }

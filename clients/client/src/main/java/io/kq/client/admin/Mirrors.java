@@ -8,23 +8,24 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The cluster's mirrors. Any thread. Futures complete on the client's own thread, which must not be
- * blocked, and fail with {@link io.kq.protocol.RejectedException}: RESOURCE_NOT_FOUND for an
- * unknown mirror, and FAILED_PRECONDITION if the source or the mirror's state forbids a command.
+ * Manages the cluster's mirrors. Thread-safe. Futures complete on the client's I/O thread, which
+ * must not be blocked, and fail with {@link io.kq.protocol.RejectedException}: RESOURCE_NOT_FOUND
+ * for an unknown mirror, and FAILED_PRECONDITION if the source or the mirror's state forbids a
+ * command.
  */
 public interface Mirrors {
 
-    /** By name. Needs DESCRIBE on the cluster. */
+    /** Lists the mirrors, sorted by name. Needs DESCRIBE on the cluster. */
     CompletableFuture<List<MirrorDescription>> list();
 
     CompletableFuture<MirrorDescription> describe(String name);
 
     /**
-     * Runs a command to its end, also across a change of the controller. Needs ALTER on the
-     * cluster. Cancelling the result abandons the command. A comparison that finds differences does
-     * not fail.
+     * Runs a command to completion, even across a controller failover. Needs ALTER on the cluster.
+     * Cancelling the future abandons the command. A comparison that finds differences does not
+     * fail.
      *
-     * @param progress called about once a second, on the client's thread
+     * @param progress called about once a second, on the client's I/O thread
      */
     CompletableFuture<MirrorTask> run(
             String name, MirrorCommand command, Consumer<MirrorTask> progress);

@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A topic to be created.
+ * A topic to create.
  *
- * @param partitionCount 0: the cluster's default
- * @param replicationFactor 0: the cluster's default
- * @param assignments brokers per partition; empty: placed by the cluster; else the two counts are 0
- * @param ifNotExists an existing topic is an answer, not an error
- * @param validateOnly check everything, create nothing
+ * @param partitionCount 0 for the cluster's default
+ * @param replicationFactor 0 for the cluster's default
+ * @param assignments the brokers of each partition, in which case both counts must be 0; if empty,
+ *     the cluster places the replicas
+ * @param ifNotExists whether to return an existing topic instead of failing
+ * @param validateOnly whether to validate the request without creating anything
  */
 public record NewTopic(
         String name,
@@ -21,7 +22,7 @@ public record NewTopic(
         boolean ifNotExists,
         boolean validateOnly) {
 
-    /** With defaults for all but the name and count. */
+    /** A topic with this name and partition count, and otherwise the cluster's defaults. */
     public static NewTopic of(String name, int partitionCount) {
         return new NewTopic(name, partitionCount, 0, List.of(), Map.of(), false, false);
     }

@@ -1,11 +1,12 @@
 package io.kq.client.admin;
 
 /**
- * Which node answered, and what it knows.
+ * The identity and metadata state of the node that responded.
  *
- * @param metadataLeader -1: it has no contact with one, so its metadata may be stale
- * @param metadataVersion grows with each change of the metadata; compare nodes
- * @param clockMillis what its clock says, 0: it is older than this field
+ * @param metadataLeader the leader of the metadata quorum, or -1 if the node has no contact with
+ *     one, so that its metadata may be stale
+ * @param metadataVersion increases with every metadata change, and is comparable between nodes
+ * @param clockMillis the time on the node's clock, or 0 if the node is too old to report it
  */
 public record NodeAnswer(
         int nodeId, String clusterId, int metadataLeader, long metadataVersion, long clockMillis) {

@@ -3,13 +3,14 @@ package io.kq.client.admin;
 import java.util.List;
 
 /**
- * Where replicas should be.
+ * The constraints for a reassignment plan.
  *
- * @param topics empty: all
- * @param allowed brokers that may have replicas; empty: all
- * @param excluded brokers that may not
- * @param spread place all anew, evenly; else only those move that may not stay
- * @param replicationFactor replicas that each partition has then; 0: as many as it has
+ * @param topics the topics to plan for; if empty, all
+ * @param allowed the brokers that may host replicas; if empty, all
+ * @param excluded the brokers that must not host replicas
+ * @param spread whether to redistribute all replicas evenly; otherwise the plan moves only those
+ *     that cannot stay where they are
+ * @param replicationFactor the target replication factor, or 0 to keep each partition's current one
  */
 public record PlacementWish(
         List<String> topics,

@@ -3,7 +3,7 @@ package io.kq.client.admin;
 import io.kq.protocol.TopicPartition;
 import java.util.List;
 
-/** A reassignment under way. */
+/** A reassignment in progress. */
 public record ReassignmentDescription(
         TopicPartition partition,
         List<Integer> replicas,

@@ -6,13 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one call of {@link ShareGroups#redrive} did.
+ * The result of one call of {@link ShareGroups#redrive}.
  *
  * @param topic the dead-letter topic
- * @param skipped why each skipped dead letter could not be sent back
- * @param more whether it ended before {@code ends}
- * @param ends for the next call
- * @param failure why it stopped. Unless that is definite, the next call may repeat records
+ * @param skipped why each skipped dead letter could not be redriven
+ * @param more whether the call ended before it reached {@code ends}
+ * @param ends the end offsets to pass to the next call
+ * @param failure why the redrive stopped. Unless the error is definite, the next call may repeat
+ *     records
  */
 public record RedriveStep(
         String topic,
@@ -22,7 +23,7 @@ public record RedriveStep(
         Map<Integer, Long> ends,
         Optional<RejectedException> failure) {
 
-    /** Whether {@code skipFailed} would pass over the dead letter at which a redrive stopped. */
+    /** Whether {@code skipFailed} would skip the dead letter at which a redrive stopped. */
     public static boolean isSkippable(RejectedException failure) {
         return Boolean.parseBoolean(failure.metadata().get("skippable"));
     }

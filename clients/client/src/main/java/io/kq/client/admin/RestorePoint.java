@@ -8,10 +8,10 @@ import java.util.Optional;
  * A consistent state of the cluster in its continuous backup.
  *
  * @param clusterId this cluster, or one that it was restored from
- * @param completeUntil retention by time removes none of its records before; {@link Instant#MAX} if
- *     it removes none, and empty if that is unknown
- * @param partial whether it has lacked records from the start
- * @param partialTopics the topics of those records, as far as the caller may describe them
+ * @param completeUntil time-based retention removes none of the point's records before this time;
+ *     {@link Instant#MAX} if it never does, and empty if that is unknown
+ * @param partial whether the point was incomplete when it was taken
+ * @param partialTopics the incomplete topics that the caller may describe
  */
 public record RestorePoint(
         Instant takenAt,

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The cluster's schema registry. A read sees every change that was acknowledged before it. Any
- * thread. Futures complete on the client's own thread, which must not be blocked, and fail with
- * {@link io.kq.protocol.RejectedException}: SUBJECT_NOT_FOUND, SCHEMA_NOT_FOUND, INVALID_SCHEMA,
- * INCOMPATIBLE_SCHEMA or SCHEMA_CONFLICT.
+ * The cluster's schema registry. A read sees every change that was acknowledged before it.
+ * Thread-safe. Futures complete on the client's I/O thread, which must not be blocked, and fail
+ * with {@link io.kq.protocol.RejectedException}: SUBJECT_NOT_FOUND, SCHEMA_NOT_FOUND,
+ * INVALID_SCHEMA, INCOMPATIBLE_SCHEMA or SCHEMA_CONFLICT.
  */
 public interface SchemaRegistry {
 
@@ -28,16 +28,21 @@ public interface SchemaRegistry {
     CompletableFuture<SchemaVersion> lookup(NewSchema schema, boolean includeDeleted);
 
     /**
-     * Why the schema is incompatible; empty if it is not.
+     * Checks a schema's compatibility, and returns the problems. The list is empty if it is
+     * compatible.
      *
-     * @param version the one version to compare with; 0: those that a registration compares with
+     * @param version the one version to compare with, or 0 for those that a registration compares
+     *     with
      */
     CompletableFuture<List<String>> check(NewSchema schema, int version);
 
     /** The schema of an id, even if all its versions are soft-deleted. */
     CompletableFuture<SchemaDefinition> schema(int id);
 
-    /** The same with its text in another form. Nodes before 0.3.0 return the stored text. */
+    /**
+     * Like {@link #schema(int)}, with the text in another form. Nodes before 0.3.0 return the
+     * stored text.
+     */
     default CompletableFuture<SchemaDefinition> schema(int id, TextForm form) {
         return schema(id);
     }
@@ -45,7 +50,7 @@ public interface SchemaRegistry {
     /** One version, or {@link SubjectVersion#LATEST}. */
     CompletableFuture<SchemaVersion> version(SubjectVersion name, boolean includeDeleted);
 
-    /** The subjects with a prefix that the caller may describe, by name. */
+    /** Lists the subjects with this prefix that the caller may describe, sorted by name. */
     CompletableFuture<List<SubjectSummary>> subjects(String prefix, boolean includeDeleted);
 
     /** A subject's versions, oldest first. */
@@ -59,7 +64,10 @@ public interface SchemaRegistry {
      */
     CompletableFuture<Integer> deleteVersion(SubjectVersion name, boolean permanent);
 
-    /** The same for all versions of a subject. Also unsets its compatibility level. */
+    /**
+     * Like {@link #deleteVersion}, for all versions of a subject. Also unsets its compatibility
+     * level.
+     */
     CompletableFuture<List<Integer>> deleteSubject(String subject, boolean permanent);
 
     /** The settings of a subject, or of {@link SubjectConfig#GLOBAL}. */
@@ -68,6 +76,6 @@ public interface SchemaRegistry {
     /** Changes settings, and returns them as they were before. */
     CompletableFuture<ConfigView> alterConfig(SubjectConfigChange change);
 
-    /** The whole registry at one moment, as a backup holds it. */
+    /** Exports a consistent snapshot of the whole registry, for a backup. */
     CompletableFuture<List<RegistryRecord>> export();
 }

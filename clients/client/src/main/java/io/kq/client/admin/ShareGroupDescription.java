@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A share group.
+ * A share group with its members and its progress.
  *
- * @param partitions by topic and partition
- * @param deferred of the partitions that have such records
+ * @param partitions sorted by topic and partition
+ * @param deferred the deferred records of each partition that has any
  */
 public record ShareGroupDescription(
         GroupListing listing,
@@ -36,7 +36,7 @@ public record ShareGroupDescription(
         this(listing, epoch, members, partitions, deadLetterTopic, Map.of());
     }
 
-    /** All zero if the partition has none. */
+    /** Returns a partition's deferred records. All counts are zero if it has none. */
     public Deferred deferredIn(TopicPartition partition) {
         return deferred.getOrDefault(partition, new Deferred(0, 0, 0, List.of()));
     }
@@ -44,15 +44,17 @@ public record ShareGroupDescription(
     /**
      * The group's progress in one partition. The totals count since its offsets were last reset.
      *
-     * @param startOffset all records before it are finished; -1: the group has not read it yet
+     * @param startOffset all records before it are finished; -1 if the group has not read the
+     *     partition yet
      * @param backlog records that are not finished, including those in flight but not the scheduled
-     *     ones; -1: not known
+     *     ones; -1 if unknown
      * @param inFlight records that are locked to a member
      * @param redeliveries deliveries after a record's first one
      * @param deadLetters records that were written to the dead-letter topic
      * @param archiving records whose dead letter is not written yet
-     * @param discarded records that were given up without a dead letter
-     * @param error why the leader did not answer; the figures are then unknown
+     * @param discarded records that were archived without a dead letter, or deleted by retention
+     *     before they were finished
+     * @param error why the leader did not respond; the counts are then unknown
      */
     public record Partition(
             TopicPartition id,
@@ -66,7 +68,7 @@ public record ShareGroupDescription(
             Optional<RejectedException> error) {}
 
     /**
-     * The records that delays and key order hold back, as far as the leader has read ahead.
+     * The records that delays and key order defer, as far as the leader has read ahead.
      *
      * @param scheduled records whose delivery time has not come
      * @param blocked records that wait for an earlier one with the same key

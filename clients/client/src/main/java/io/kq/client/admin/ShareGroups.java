@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The cluster's share groups. {@code KqAdmin} itself lists, deletes and configures them. Any
- * thread. Futures complete on the client's own thread, which must not be blocked, and fail with
- * {@link io.kq.protocol.RejectedException}: GROUP_NOT_FOUND, also for the id of a consumer group,
- * or GROUP_NOT_EMPTY for a change while the group has members.
+ * Manages the cluster's share groups. {@code KqAdmin} itself lists, deletes and configures them.
+ * Thread-safe. Futures complete on the client's I/O thread, which must not be blocked, and fail
+ * with {@link io.kq.protocol.RejectedException}: GROUP_NOT_FOUND, also for the id of a consumer
+ * group, or GROUP_NOT_EMPTY for a change while the group has members.
  */
 public interface ShareGroups {
 
-    /** The members, and the backlog of each partition. */
+    /** Returns the group's members, and the backlog of each partition. */
     CompletableFuture<ShareGroupDescription> describe(String group);
 
     /**
@@ -31,17 +31,17 @@ public interface ShareGroups {
     }
 
     /**
-     * Restarts partitions at these offsets, all or none, and discards their delivery counts. It
-     * creates a group that does not exist.
+     * Atomically resets partitions to these start offsets, and discards their delivery counts.
+     * Creates the group if it does not exist.
      */
     CompletableFuture<Void> setOffsets(
             String group, Map<TopicPartition, Long> startOffsets, boolean validateOnly);
 
-    /** Discards what the group has stored about these topics. */
+    /** Deletes the group's state for these topics. */
     CompletableFuture<Void> deleteOffsets(String group, Set<String> topics);
 
     /**
-     * Makes the records that wait in backoff available now, and returns about how many they are.
+     * Makes the records that wait in backoff available now, and returns their approximate number.
      */
     default CompletableFuture<Long> endBackoffs(String group) {
         return CompletableFuture.failedFuture(
@@ -50,8 +50,8 @@ public interface ShareGroups {
     }
 
     /**
-     * What can keep a job that is scheduled in the topic from running. Nodes before 0.5.0 reject
-     * it.
+     * Returns the limits that can prevent a scheduled job in the topic from running. Nodes before
+     * 0.5.0 reject the call.
      */
     default CompletableFuture<SchedulingLimits> schedulingLimits(String topic) {
         return CompletableFuture.failedFuture(
@@ -72,23 +72,23 @@ public interface ShareGroups {
 
     /**
      * Produces the originals of some dead letters to their source partitions, where every consumer
-     * sees them as new records. Call it again while the result has more. Simultaneous calls take
-     * turns, but a crash can send a record twice. A call that has changed nothing fails with its
-     * error.
+     * sees them as new records. Call it again while {@link RedriveStep#more} is true. Concurrent
+     * calls run one at a time, but a crash can send a record twice. If an error occurs before the
+     * call has changed anything, the future fails.
      *
      * @param ends empty at first, and then those of the result, so that a record that fails again
-     *     is not sent again
-     * @param countMax how many to send back or skip; one call covers at most 1,000
-     * @param skipFailed whether to pass over a dead letter that can never be sent, such as one
+     *     is not redriven again
+     * @param countMax how many to redrive or skip; one call covers at most 1,000
+     * @param skipFailed whether to skip a dead letter that can never be redriven, such as one
      *     without a copy whose source record is gone. Otherwise the redrive stops there
      */
     CompletableFuture<RedriveStep> redrive(
             String group, Map<Integer, Long> ends, int countMax, boolean skipFailed);
 
     /**
-     * As {@link #redrive}, for 1 to 1,000 of the {@linkplain #listDeadLetters listed} dead letters.
-     * Those that are sent back already are passed over, so repeat the call while the result has
-     * more. Nodes before 0.4.0 reject it.
+     * Like {@link #redrive}, for 1 to 1,000 of the {@linkplain #listDeadLetters listed} dead
+     * letters. It skips those that are already redriven, so repeat the call while {@link
+     * RedriveStep#more} is true. Nodes before 0.4.0 reject it.
      */
     default CompletableFuture<RedriveStep> redriveSelected(
             String group, List<DeadLetter> letters, boolean skipFailed) {

@@ -3,9 +3,9 @@ package io.kq.client.admin;
 import java.util.List;
 
 /**
- * The answer to a creation.
+ * The result of creating a topic.
  *
- * @param created false: it existed, or was only validated
- * @param warnings for a person
+ * @param created false if the topic already existed, or the request was only validated
+ * @param warnings human-readable warnings
  */
 public record TopicCreated(TopicDescription topic, boolean created, List<String> warnings) {}

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * One topic with its partitions, by index from 0.
+ * A topic with its partitions, which are sorted by index.
  *
- * @param minInsyncReplicas in-sync replicas without which writes are refused, where a partition has
- *     as many replicas as the topic
+ * @param minInsyncReplicas the effective {@code min.insync.replicas} of a partition that has the
+ *     topic's replication factor
  */
 public record TopicDescription(
         String name,
@@ -23,13 +23,13 @@ public record TopicDescription(
         long createdAtMillis) {
 
     /**
-     * One partition.
+     * One partition of the topic.
      *
-     * @param leader -1: none now
-     * @param elr eligible leader replicas: not in sync, but with all that was committed
+     * @param leader -1 if it has no leader
+     * @param elr the eligible leader replicas, which are not in sync but have all committed records
      * @param offline replicas whose broker is fenced or unknown
-     * @param adding replicas that a reassignment brings in
-     * @param removing replicas that leave when it is done
+     * @param adding replicas that a reassignment is adding
+     * @param removing replicas that a reassignment removes when it completes
      */
     public record PartitionDescription(
             int index,
@@ -44,9 +44,9 @@ public record TopicDescription(
             List<Integer> removing) {}
 
     /**
-     * In-sync replicas without which writes to this partition are refused. For a partition with
-     * another number of replicas than its topic, the cluster's default is inferred from the topic's
-     * minimum, and missed if it gives the topic the same as the built-in rule. {@link
+     * Returns the effective {@code min.insync.replicas} of a partition. If its replica count
+     * differs from the topic's, this infers the cluster's default from the topic's minimum, and
+     * misses a default that gives the topic the same value as the built-in rule. {@link
      * #minInsyncReplicas(PartitionDescription, int)} is exact.
      */
     public int minInsyncReplicas(PartitionDescription partition) {
@@ -56,7 +56,7 @@ public record TopicDescription(
     }
 
     /**
-     * In-sync replicas without which writes to this partition are refused.
+     * Returns the effective {@code min.insync.replicas} of a partition.
      *
      * @param clusterDefault from {@code KqAdmin.defaultMinInsyncReplicas}
      */
@@ -68,7 +68,7 @@ public record TopicDescription(
         return MinIsr.of(configs, clusterDefault, (int) replicas);
     }
 
-    /** The same with only these of its partitions. */
+    /** Returns a copy with only these partitions. */
     public TopicDescription with(List<PartitionDescription> chosen) {
         return new TopicDescription(
                 name,

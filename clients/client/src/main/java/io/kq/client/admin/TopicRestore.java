@@ -8,10 +8,10 @@ import java.util.UUID;
  * Which deleted topic to restore, and how.
  *
  * @param topicId required if several deleted topics have that name
- * @param replicationFactor 0: as before
- * @param configs override the deleted topic's, except for {@code cleanup.policy} and {@code
- *     remote.*}
- * @param skipPositions whether groups get no positions in the restored topic
+ * @param replicationFactor 0 to keep the replication factor
+ * @param configs overrides for the deleted topic's configs, except for {@code cleanup.policy} and
+ *     {@code remote.*}
+ * @param skipPositions whether to restore the topic without the groups' offsets
  */
 public record TopicRestore(
         String name,
@@ -25,7 +25,7 @@ public record TopicRestore(
         configs = Map.copyOf(configs);
     }
 
-    /** With the groups' positions. */
+    /** A restore that includes the groups' offsets. */
     public TopicRestore(
             String name,
             Optional<UUID> topicId,
@@ -35,18 +35,18 @@ public record TopicRestore(
         this(name, topicId, newName, replicationFactor, configs, false);
     }
 
-    /** The only deleted topic of this name, as it was. */
+    /** Restores the only deleted topic of this name, unchanged. */
     public static TopicRestore of(String name) {
         return new TopicRestore(name, Optional.empty(), name, 0, Map.of());
     }
 
-    /** The same under another name. */
+    /** Returns a copy that restores the topic under another name. */
     public TopicRestore as(String otherName) {
         return new TopicRestore(
                 name, topicId, otherName, replicationFactor, configs, skipPositions);
     }
 
-    /** The same for the deleted topic with this id. */
+    /** Returns a copy that selects the deleted topic with this id. */
     public TopicRestore withTopicId(UUID id) {
         return new TopicRestore(
                 name, Optional.of(id), newName, replicationFactor, configs, skipPositions);

@@ -3,12 +3,12 @@ package io.kq.client.admin;
 import java.util.Map;
 
 /**
- * What has gone through one node since its start, of the partitions that it led. Who asks twice
- * knows the rates.
+ * A node's traffic counters since it started, for the partitions that it led. To compute rates,
+ * compare two readings.
  *
- * @param uptimeMillis when it was counted, since the node's start; less than before: it was started
- *     anew, and counts from 0
- * @param topics by name, those that had any
+ * @param uptimeMillis the node's uptime when it read the counters; if this decreases, the node has
+ *     restarted and its counters were reset
+ * @param topics the topics that had traffic, by name
  */
 public record TrafficCounts(
         int nodeId, long uptimeMillis, Traffic total, Map<String, Traffic> topics) {
@@ -20,7 +20,7 @@ public record TrafficCounts(
     /**
      * Records and bytes, in from producers and out to consumers.
      *
-     * @param recordsOut where compaction has been, offsets
+     * @param recordsOut in a compacted log, this counts offsets
      */
     public record Traffic(long recordsIn, long bytesIn, long recordsOut, long bytesOut) {
 

@@ -3,9 +3,9 @@ package io.kq.client.admin;
 import java.util.Set;
 
 /**
- * Selects transactional ids. An empty part selects all.
+ * Selects transactional ids. An empty set or pattern matches all.
  *
- * @param idPattern a regular expression (RE2) for whole ids
+ * @param idPattern a regular expression (RE2) that must match a whole id
  */
 public record TransactionFilter(
         Set<TransactionListing.State> states, Set<Long> producerIds, String idPattern) {

@@ -1,6 +1,6 @@
 /**
- * What {@link io.kq.client.KqAdmin} is asked and answers. Immutable values, any thread. May call
- * {@code protocol}.
+ * The requests and results of {@link io.kq.client.KqAdmin}. They are immutable and thread-safe. May
+ * import {@code protocol}.
  */
 @NullMarked
 package io.kq.client.admin;
