@@ -2,18 +2,21 @@ package io.kq.client.batch;
 
 import io.kq.protocol.RejectedException;
 
-/** Told once what became of a record. On the client's loop, or within the call that took it. */
+/**
+ * Receives the outcome of a send, once per record. It runs on the producer's I/O thread or within
+ * the {@code send} call itself, and must not block.
+ */
 public interface SendCallback {
 
     /**
-     * The record is taken.
+     * Called when the record is acknowledged.
      *
-     * @param offset -1 if the broker was not asked to say
+     * @param offset -1 with acks=none
      */
     void onAcknowledged(int partition, long offset);
 
     /**
-     * What the producer calls; override it to learn the log append time.
+     * The method that the producer calls. Override it to receive the log append time.
      *
      * @param appendTimeMillis the record's timestamp if the topic has {@code
      *     message.timestamp.type=LogAppendTime}; -1 otherwise, with acks=none, and for a retry of a
@@ -23,6 +26,9 @@ public interface SendCallback {
         onAcknowledged(partition, offset);
     }
 
-    /** The record is not taken; or, if {@code why} is not definite, perhaps it is. */
+    /**
+     * Called when the send has failed. Unless the error is definite, the record may have been
+     * written.
+     */
     void onFailed(RejectedException why);
 }
