@@ -1,19 +1,19 @@
 package io.kq.client.fetch;
 
 /**
- * Where a partition is read from.
+ * A consumer's position in a partition, with the epochs that detect log truncation (KIP-320).
  *
- * @param offset of the next record
- * @param leaderEpoch the newest that is known, or {@link #NO_EPOCH}: an older leader may lack the
- *     offset (KIP-320)
- * @param lastEpoch of the record before the offset or of a later one, or {@link #NO_EPOCH}: by it a
- *     leader sees whether that record was lost since
+ * @param offset the offset of the next record
+ * @param leaderEpoch the latest known leader epoch, or {@link #NO_EPOCH}; a leader with an older
+ *     epoch may lack the offset
+ * @param lastEpoch the leader epoch of the record before the offset or a later epoch, or {@link
+ *     #NO_EPOCH}; the leader uses it to detect that this record has been lost
  */
 public record ReadPosition(long offset, int leaderEpoch, int lastEpoch) {
 
     public static final int NO_EPOCH = -1;
 
-    /** An offset that was come to in this epoch, as far as is known. */
+    /** A position that was reached in this leader epoch, as far as the consumer knows. */
     public static ReadPosition in(int epoch, long offset) {
         return new ReadPosition(offset, epoch, epoch);
     }
