@@ -3,27 +3,30 @@ package io.kq.client.group;
 import io.kq.protocol.TopicPartition;
 import java.util.Set;
 
-/** Told of partitions that come and go. Within {@code poll}, on its thread. */
+/**
+ * Receives changes to a group member's assignment, like Kafka's {@code ConsumerRebalanceListener}.
+ * The callbacks run within {@code poll}, on the thread that calls it.
+ */
 public interface AssignmentListener {
 
-    /** These partitions are read from now on; they may be sought and paused here. */
+    /** Called with newly assigned partitions. The callback may seek in them and pause them. */
     void onAssigned(Set<TopicPartition> partitions);
 
     /**
-     * These partitions are another member's next: nothing more of them is given by {@code poll}.
-     * What was processed of them can still be committed here.
+     * Called before these partitions move to another member. {@code poll} returns no more of their
+     * records, and the callback can still commit their offsets.
      */
     void onRevoked(Set<TopicPartition> partitions);
 
     /**
-     * These partitions are lost, perhaps for long: another member may have them. Nothing of them
-     * can be committed any more.
+     * Called when these partitions were lost without a revocation, possibly long ago. Another
+     * member may already own them, so their offsets can no longer be committed.
      */
     default void onLost(Set<TopicPartition> partitions) {
         onRevoked(partitions);
     }
 
-    /** Not interested. */
+    /** A listener that does nothing. */
     AssignmentListener NONE =
             new AssignmentListener() {
                 @Override

@@ -6,19 +6,22 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a consumer is a member of its group.
+ * The group settings of a consumer. Instances are immutable.
  *
  * @param groupId {@code group.id}
- * @param instanceId {@code group.instance.id}: a member that comes back under it within its session
- *     timeout has its former partitions. Empty: it is not known again
- * @param clientId for people; empty: {@code consumer-<group>-1}
- * @param assignor {@code uniform} or {@code range}; the group uses what most members name
- * @param sessionTimeout a member that is silent for so long is none any more; one whose connection
- *     breaks has a second
- * @param rebalanceTimeout one that does not let go for so long of partitions that move, neither
- * @param pollInterval a member whose application does not poll for so long leaves, until it polls
- * @param autoCommit how often positions are committed while polling; empty: only when the
- *     application says so
+ * @param instanceId {@code group.instance.id}: a static member that returns within its session
+ *     timeout keeps its partitions. Empty for a dynamic member
+ * @param clientId a name for operators; if empty, {@code consumer-<group>-1}
+ * @param assignor {@code uniform} or {@code range}; the group uses the one that most members
+ *     request
+ * @param sessionTimeout the coordinator removes a member that sends nothing for this long. A member
+ *     whose connection breaks has one second to reconnect
+ * @param rebalanceTimeout the coordinator removes a member that does not release revoked partitions
+ *     within this time
+ * @param pollInterval a member that does not poll for this long leaves the group until its next
+ *     poll
+ * @param autoCommit the interval at which {@code poll} commits the positions; empty to commit only
+ *     manually
  */
 public record GroupConfig(
         String groupId,
@@ -41,12 +44,15 @@ public record GroupConfig(
         }
     }
 
-    /** What names it for people has no more room than a group's name itself. */
+    /** Truncates the group id, because the client id that contains it has the same length limit. */
     private static String shortened(String groupId) {
         return groupId.length() <= SHORT ? groupId : groupId.substring(0, SHORT);
     }
 
-    /** As Kafka's defaults, but for a session of 10 s. */
+    /**
+     * Returns a config with the uniform assignor, a session timeout of 10 s, a rebalance timeout of
+     * 60 s, a poll interval of 5 minutes, and auto-commit every 5 s.
+     */
     public static GroupConfig of(String groupId) {
         return new GroupConfig(
                 groupId,
@@ -59,12 +65,12 @@ public record GroupConfig(
                 Optional.of(Duration.ofSeconds(5)));
     }
 
-    /** The same, committing only when the application says so. */
+    /** Returns a copy with auto-commit disabled. */
     public GroupConfig withoutAutoCommit() {
         return withAutoCommit(Optional.empty());
     }
 
-    /** The same with another interval. */
+    /** Returns a copy with another auto-commit interval. An empty one disables auto-commit. */
     public GroupConfig withAutoCommit(Optional<Duration> every) {
         return new GroupConfig(
                 groupId,
@@ -77,7 +83,7 @@ public record GroupConfig(
                 every);
     }
 
-    /** The same for a static member. */
+    /** Returns a copy for a static member with this instance id. */
     public GroupConfig withInstanceId(String id) {
         return new GroupConfig(
                 groupId,
@@ -90,7 +96,7 @@ public record GroupConfig(
                 autoCommit);
     }
 
-    /** The same with another session timeout. */
+    /** Returns a copy with another session timeout. */
     public GroupConfig withSessionTimeout(Duration timeout) {
         return new GroupConfig(
                 groupId,
@@ -103,7 +109,7 @@ public record GroupConfig(
                 autoCommit);
     }
 
-    /** The same with another assignor. */
+    /** Returns a copy with another assignor. */
     public GroupConfig withAssignor(String name) {
         return new GroupConfig(
                 groupId,
@@ -126,7 +132,7 @@ public record GroupConfig(
         return new Builder(this);
     }
 
-    /** Sets the components by name. One thread at a time. */
+    /** Builds a {@link GroupConfig}. Not thread-safe. */
     public static final class Builder {
 
         private final String groupId;
@@ -173,7 +179,7 @@ public record GroupConfig(
             return this;
         }
 
-        /** How long a member may take to give up revoked partitions. */
+        /** How long a member may take to release revoked partitions. */
         public Builder rebalanceTimeout(Duration value) {
             rebalanceTimeout = positive("rebalanceTimeout", value);
             return this;
@@ -197,7 +203,7 @@ public record GroupConfig(
             return this;
         }
 
-        /** The settings so far. */
+        /** Builds the config. */
         public GroupConfig build() {
             return new GroupConfig(
                     groupId,

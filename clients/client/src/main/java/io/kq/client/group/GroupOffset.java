@@ -4,12 +4,13 @@ import io.kq.client.fetch.ReadPosition;
 import java.util.OptionalInt;
 
 /**
- * How far a group has come in a partition.
+ * A group's offset in one partition, like Kafka's {@code OffsetAndMetadata}.
  *
- * @param offset of the next record to be read
- * @param leaderEpoch of the record before it, or a later one: who reads on from here asks no older
- *     leader. Empty: a member fills in what it knows
- * @param metadata the committer's own words, perhaps empty
+ * @param offset the offset of the next record to read
+ * @param leaderEpoch the leader epoch of the previous record, or a later epoch. A consumer that
+ *     resumes here does not read from an older leader. If empty, a committing member fills in the
+ *     epoch that it knows
+ * @param metadata application-defined text, which may be empty
  */
 public record GroupOffset(long offset, OptionalInt leaderEpoch, String metadata) {
 
@@ -23,12 +24,15 @@ public record GroupOffset(long offset, OptionalInt leaderEpoch, String metadata)
         return new GroupOffset(offset, OptionalInt.empty(), "");
     }
 
-    /** Where reading goes on from here. */
+    /** Returns the position at which a consumer resumes from this offset. */
     public ReadPosition toRead() {
         return ReadPosition.in(leaderEpoch.orElse(ReadPosition.NO_EPOCH), offset);
     }
 
-    /** The same with a leader epoch, unless it has one; {@code epoch} -1: none is known. */
+    /**
+     * Returns a copy with this leader epoch, unless the offset already has one or {@code epoch} is
+     * -1 (unknown).
+     */
     public GroupOffset orIn(int epoch) {
         return leaderEpoch.isPresent() || epoch < 0
                 ? this

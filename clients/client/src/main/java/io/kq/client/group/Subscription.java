@@ -3,11 +3,11 @@ package io.kq.client.group;
 import java.util.Set;
 
 /**
- * What a member wants to read.
+ * The topics that a group member subscribes to.
  *
- * @param topics by name; they may not exist yet
- * @param pattern a regular expression (RE2) for whole names of topics, also of those that come
- *     later; empty: none
+ * @param topics topic names; the topics need not exist yet
+ * @param pattern a regular expression (RE2) that must match a whole topic name, and also applies to
+ *     topics created later; empty for none
  */
 public record Subscription(Set<String> topics, String pattern) {
 
