@@ -45,7 +45,7 @@ public final class PropertyValues {
         return List.copyOf(byKey.values());
     }
 
-    /** Whether the key is there, even with an empty value. */
+    /** Whether the key is present, even with an empty value. */
     public boolean mentions(String key) {
         return byKey.containsKey(key);
     }
@@ -56,7 +56,10 @@ public final class PropertyValues {
         return property != null && !property.value().isBlank();
     }
 
-    /** A value. Unless it is a name, a comment, quotes or a lost backslash in it are an error. */
+    /**
+     * Returns a value as text. Except in an id or user name, a trailing comment, quotes or a lost
+     * backslash are an error.
+     */
     public Optional<String> text(String key) {
         if (!NAMES.contains(key)) {
             requireUnambiguous(key);
@@ -72,7 +75,7 @@ public final class PropertyValues {
         }
     }
 
-    /** One sentence for each name that may not be what it looks like. */
+    /** Returns a warning for each id or user name that may be parsed differently than it looks. */
     public List<String> warnings() {
         return byKey.values().stream()
                 .filter(name -> NAMES.contains(name.key()) && name.ambiguity().isPresent())
@@ -95,7 +98,10 @@ public final class PropertyValues {
         return value;
     }
 
-    /** What the choices, whose names are in lower case, have for the value. */
+    /**
+     * Looks the value up in {@code choices}, ignoring its case. The map's keys must be in lower
+     * case.
+     */
     public <T> Optional<T> choice(String key, Map<String, T> choices, String expected) {
         return text(key)
                 .map(
@@ -173,7 +179,7 @@ public final class PropertyValues {
         return new PropertyException(Kind.INVALID, at(key, problem), hint);
     }
 
-    /** The same for a feature that kq's clients lack. */
+    /** Like {@link #invalid}, for a feature that kq's clients lack. */
     public PropertyException unsupported(String key, String problem, String hint) {
         return new PropertyException(Kind.UNSUPPORTED, at(key, problem), hint);
     }
