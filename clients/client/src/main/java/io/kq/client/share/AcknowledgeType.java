@@ -1,6 +1,6 @@
 package io.kq.client.share;
 
-/** What a member says about a record that it holds. */
+/** How a share consumer acknowledges a record that it holds. */
 public enum AcknowledgeType {
     /** Processed: it is never delivered again. */
     ACCEPT,
@@ -8,6 +8,6 @@ public enum AcknowledgeType {
     RELEASE,
     /** It cannot be processed: it goes to the group's dead-letter topic, if there is one. */
     REJECT,
-    /** Still in progress: its lock starts again. */
+    /** Still in progress: its lock timeout restarts. */
     RENEW
 }

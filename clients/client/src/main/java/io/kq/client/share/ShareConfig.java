@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * How a share consumer takes records. The start offset, the lock duration, the delivery limit and
- * the dead-letter topic are configs of the group.
+ * The settings of a share consumer. The start offset, the lock duration, the delivery limit and the
+ * dead-letter topic are configs of the group.
  *
- * @param topics they need not exist yet
+ * @param topics the topics to subscribe to, which need not exist yet
  * @param recordsMax {@code max.poll.records}. All records of a poll must be acknowledged within the
- *     lock duration, and no other member can help with them
+ *     lock duration, and no other member can process them meanwhile
  * @param pollInterval {@code max.poll.interval.ms}: a consumer that neither polls, acknowledges nor
- *     renews for so long leaves its group until it polls again
- * @param autoRenew for how long after a poll the consumer renews the locks of its unacknowledged
- *     records by itself; zero: not at all
+ *     renews for this long leaves its group until it polls again
+ * @param autoRenew for how long after a poll the consumer automatically renews the locks of its
+ *     unacknowledged records; zero disables this
  */
 public record ShareConfig(
         String groupId,
@@ -42,32 +42,38 @@ public record ShareConfig(
         autoRenew = Waits.bounded("autoRenew", autoRenew);
     }
 
-    /** Up to 100 records a poll, a poll interval of 5 minutes, and no automatic renewal. */
+    /**
+     * Returns a config with up to 100 records per poll, a poll interval of 5 minutes, and no
+     * automatic renewal.
+     */
     public static ShareConfig of(String groupId, Set<String> topics) {
         return new ShareConfig(groupId, topics, 100, Duration.ofMinutes(5), Duration.ZERO);
     }
 
-    /** The same for one topic. */
+    /** Like {@link #of(String, Set)}, for one topic. */
     public static ShareConfig of(String groupId, String topic) {
         return of(groupId, Set.of(topic));
     }
 
-    /** The same with another number of records for a poll. Use 1 for long jobs. */
+    /** Returns a copy with another limit of records per poll. Use 1 for long jobs. */
     public ShareConfig withRecordsMax(int count) {
         return new ShareConfig(groupId, topics, count, pollInterval, autoRenew);
     }
 
-    /** The same with another poll interval. */
+    /** Returns a copy with another poll interval. */
     public ShareConfig withPollInterval(Duration interval) {
         return new ShareConfig(groupId, topics, recordsMax, interval, autoRenew);
     }
 
-    /** The same for jobs that can take up to {@code time}, whatever the lock duration is. */
+    /**
+     * Returns a copy that renews locks automatically, so that a job can take up to {@code time}
+     * whatever the lock duration is.
+     */
     public ShareConfig withAutoRenew(Duration time) {
         return new ShareConfig(groupId, topics, recordsMax, pollInterval, time);
     }
 
-    /** Throws IllegalArgumentException unless a poll can return so many records. */
+    /** Throws IllegalArgumentException unless the count is from 1 to {@link #RECORDS_LIMIT}. */
     public static void requireRecordsMax(int count) {
         if (count < 1 || count > RECORDS_LIMIT) {
             throw new IllegalArgumentException(
