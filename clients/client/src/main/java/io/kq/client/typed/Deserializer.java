@@ -1,6 +1,9 @@
 package io.kq.client.typed;
 
-/** Reads a key or value. Any thread. {@link Deserializers} has the common ones. */
+/**
+ * Converts bytes to a key or value. Implementations must be thread-safe. {@link Deserializers} has
+ * the common ones.
+ */
 @FunctionalInterface
 public interface Deserializer<T> {
 

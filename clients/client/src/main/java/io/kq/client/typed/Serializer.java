@@ -1,6 +1,9 @@
 package io.kq.client.typed;
 
-/** Turns a key or value into bytes. Any thread. {@link Serializers} has the common ones. */
+/**
+ * Converts a key or value to bytes. Implementations must be thread-safe. {@link Serializers} has
+ * the common ones.
+ */
 @FunctionalInterface
 public interface Serializer<T> {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Polls a consumer, with or without a group, for typed records. It owns nothing: subscribe, commit
- * and close through the consumer itself, whose rule for threads applies.
+ * Polls a consumer, with or without a group, for typed records. It is only a view: subscribe,
+ * commit and close through the underlying consumer, whose threading rules apply.
  */
 public final class TypedConsumer<K, V> {
 

@@ -8,9 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends objects through a producer, which may be transactional. It owns nothing: flush and close
- * the producer itself, and share that between as many typed producers as there are types. Any
- * thread.
+ * Sends objects through a producer, which may be transactional. It is only a view: flush and close
+ * the underlying producer, which any number of typed producers can share. Thread-safe.
  */
 public final class TypedProducer<K, V> {
 
@@ -32,10 +31,11 @@ public final class TypedProducer<K, V> {
     }
 
     /**
-     * Serializes and sends a record. A serializer's exception is thrown and not put into the
-     * future, which a transaction's caller need not check; nothing is sent then.
+     * Serializes and sends a record. If a serializer throws, nothing is sent and this method throws
+     * too. It does not fail the future instead, because callers in a transaction need not check
+     * their futures.
      *
-     * @param value null: a tombstone
+     * @param value null for a tombstone
      */
     public CompletableFuture<RecordMetadata> send(
             String topic, @Nullable K key, @Nullable V value) {

@@ -6,10 +6,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A consumed record whose key and value are deserialized when they are first asked for. One thread
- * at a time.
- */
+/** A consumed record whose key and value are deserialized on first access. Not thread-safe. */
 public final class TypedRecord<K, V> {
 
     private final ConsumerRecord raw;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Polls a share consumer for typed deliveries. It owns nothing: commit and close through the
- * consumer itself, whose rule for threads applies.
+ * Polls a share consumer for typed deliveries. It is only a view: commit and close through the
+ * underlying consumer, whose threading rules apply.
  */
 public final class TypedShareConsumer<K, V> {
 
