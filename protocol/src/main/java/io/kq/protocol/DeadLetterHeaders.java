@@ -11,7 +11,7 @@ public final class DeadLetterHeaders {
     public static final String GROUP = PREFIX + "group";
     public static final String DELIVERY_COUNT = PREFIX + "delivery.count";
 
-    /** Why the group gave up on the record. */
+    /** Why the record became a dead letter. */
     public static final String MESSAGE = PREFIX + "message";
 
     /** Specific to kq: the id of {@link #TOPIC}, as a UUID. */

@@ -7,13 +7,16 @@ import org.jspecify.annotations.Nullable;
 /** The header that schedules a record in share groups that set {@code share.delivery.delay.ms}. */
 public final class DeliveryTime {
 
-    /** Its value is milliseconds since the epoch, in decimal digits. The last one counts. */
+    /**
+     * The header's key. Its value is milliseconds since the epoch, in decimal digits. If a record
+     * has several, the last one applies.
+     */
     public static final String HEADER = "kq.deliver.at";
 
-    /** The end of the year 9999. A larger number is in another unit. */
+    /** The latest valid time, the end of the year 9999. A larger number must be in another unit. */
     public static final long MILLIS_MAX = 253_402_300_799_999L;
 
-    /** The result of {@link #parse} for any other value. */
+    /** The result of {@link #parse} for a value that is not a valid time. */
     public static final long MALFORMED = -1;
 
     private DeliveryTime() {}

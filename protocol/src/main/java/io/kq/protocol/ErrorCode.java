@@ -1,9 +1,9 @@
 package io.kq.protocol;
 
 /**
- * Why a request was refused. The name is the {@code reason} on the wire (google.rpc.ErrorInfo,
- * kq.v1.Error): a promise to clients in any language. The one table of what each means to a caller:
- * retry and canonical gRPC status. {@code docs/reference/errors.md} is made of it.
+ * The error codes of kq. A constant's name is the {@code reason} on the wire (google.rpc.ErrorInfo
+ * and kq.v1.Error), which clients in any language can rely on. Each code defines how to retry and
+ * its canonical gRPC status. {@code docs/reference/errors.md} is generated from this enum.
  */
 public enum ErrorCode {
     TOPIC_NOT_FOUND(
@@ -318,17 +318,17 @@ public enum ErrorCode {
             "Raised by a client that does not recognize the error code of a newer node."),
     INTERNAL(Retry.NEVER, Status.INTERNAL, "An internal error: a bug in kq.");
 
-    /** What a caller may do with the same request. */
+    /** Whether and how a caller can retry the same request. */
     public enum Retry {
-        /** Nothing but change it. */
+        /** Do not retry the request unchanged. */
         NEVER,
-        /** Send it again after a pause. */
+        /** Retry after a backoff. */
         BACKOFF,
-        /** Ask who leads now, then send it again. */
+        /** Refresh the metadata to find the current leader, then retry. */
         REFRESH_METADATA
     }
 
-    /** Canonical gRPC status codes, by their names there. */
+    /** The canonical gRPC status codes, with the same names. */
     public enum Status {
         INVALID_ARGUMENT,
         DEADLINE_EXCEEDED,
@@ -354,12 +354,12 @@ public enum ErrorCode {
         this.doc = doc;
     }
 
-    /** What happened, for people. */
+    /** A human-readable description of the error. */
     public String doc() {
         return doc;
     }
 
-    /** What a caller may do with the same request. */
+    /** Whether and how a caller can retry the same request. */
     public Retry retry() {
         return retry;
     }
@@ -369,12 +369,15 @@ public enum ErrorCode {
         return status;
     }
 
-    /** Whether others could do it, or the same one with other credentials or rights. */
+    /**
+     * Whether this is an authentication or authorization error, which other credentials or
+     * permissions could avoid.
+     */
     public boolean isAboutCaller() {
         return this == UNAUTHENTICATED || this == PERMISSION_DENIED;
     }
 
-    /** Whether who refused knows no such topic or partition: it may only be behind others. */
+    /** Whether the node does not know the topic or partition. Its metadata may merely be behind. */
     public boolean isUnknownPartition() {
         return this == TOPIC_NOT_FOUND || this == PARTITION_NOT_FOUND;
     }

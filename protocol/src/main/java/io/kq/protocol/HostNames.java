@@ -8,7 +8,10 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 
-/** Host names as resolvers take them, which is more than {@link URI} does. Any thread. */
+/**
+ * Handles host names that DNS resolvers accept, including some that {@link URI} rejects.
+ * Thread-safe.
+ */
 public final class HostNames {
 
     private HostNames() {}
@@ -26,8 +29,8 @@ public final class HostNames {
     }
 
     /**
-     * Whether it is a name that RFC 2396 does not allow, and so neither {@link URI} nor gRPC: one
-     * with an underscore, as containers have, or whose last label begins with a digit.
+     * Whether RFC 2396, and therefore {@link URI} and gRPC, reject this name: it has an underscore,
+     * as container names do, or its last label begins with a digit.
      */
     public static boolean isRejectedByUri(String host) {
         return isWellFormed(host)

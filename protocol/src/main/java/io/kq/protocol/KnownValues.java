@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The constants of an enum other than {@code UNKNOWN}. That one stands for a value in the response
- * of a later version, so it must never be accepted as input, sent or stored.
+ * Handles the constants of an enum other than {@code UNKNOWN}. That constant stands for a value in
+ * a newer node's response, so it must never be accepted as input, sent or stored.
  */
 public final class KnownValues {
 
     private KnownValues() {}
 
-    /** All of them, in the order of their declaration. */
+    /** Returns the known constants, in declaration order. */
     public static <E extends Enum<E>> List<E> of(Class<E> type) {
         return Arrays.stream(type.getEnumConstants()).filter(KnownValues::isKnown).toList();
     }
@@ -21,7 +21,7 @@ public final class KnownValues {
         return !value.name().equals("UNKNOWN");
     }
 
-    /** The one with exactly this name. */
+    /** Returns the known constant with exactly this name. */
     public static <E extends Enum<E>> Optional<E> find(Class<E> type, String name) {
         return of(type).stream().filter(value -> value.name().equals(name)).findFirst();
     }

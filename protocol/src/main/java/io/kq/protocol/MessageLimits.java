@@ -3,10 +3,10 @@ package io.kq.protocol;
 /** The size limits that clients and nodes agree on. */
 public final class MessageLimits {
 
-    /** The maximum of every gRPC message that is not one large packed batch. */
+    /** The maximum size of a gRPC message, unless it carries one large packed batch. */
     public static final int MESSAGE_BYTES_MAX = 4 << 20;
 
-    /** What a message may need for the fields around its batch. */
+    /** The bytes that a message reserves for the fields around its batch. */
     public static final int ENVELOPE_BYTES = 64 << 10;
 
     /** The largest batch in an ordinary message, and the largest that version 0.1.0 handles. */

@@ -12,7 +12,7 @@ public final class OffsetRanges {
 
     private static final int VARINT_BITS = 7;
 
-    /** Starts and ends in turn. */
+    /** Start and end offsets, alternating. */
     private final long[] bounds;
 
     private OffsetRanges(long[] bounds) {
@@ -113,12 +113,12 @@ public final class OffsetRanges {
         return bounds[2 * range + 1];
     }
 
-    /** After the highest offset; 0 if there is none. */
+    /** The offset after the highest one in the set, or 0 if the set is empty. */
     public long end() {
         return isEmpty() ? 0 : bounds[bounds.length - 1];
     }
 
-    /** Of each range, in order. */
+    /** The length of each range, in order. */
     public LongStream lengths() {
         return IntStream.range(0, rangeCount()).mapToLong(i -> end(i) - start(i));
     }

@@ -4,9 +4,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A request is refused and its asker is answered: not a fault, not a bug. Carries no stack trace.
- * {@code definite} means that nothing happened; otherwise the outcome is unknown and the asker
- * repeats with the same sequence or request id.
+ * The error of a failed request. It is an expected outcome rather than a bug, and has no stack
+ * trace.
+ *
+ * <p>If {@link #definite} is true, the request had no effect. Otherwise its outcome is unknown, and
+ * a retry must use the same sequence number or request id.
  */
 public final class RejectedException extends RuntimeException {
 
@@ -29,7 +31,8 @@ public final class RejectedException extends RuntimeException {
     }
 
     /**
-     * The same refusal with one more fact, for example {@code with("suggestion", "first_topic")}.
+     * Returns a copy with one more metadata entry, for example {@code with("suggestion",
+     * "first_topic")}.
      */
     public RejectedException with(String name, String value) {
         Map<String, String> more = new TreeMap<>(metadata);
@@ -37,14 +40,14 @@ public final class RejectedException extends RuntimeException {
         return new RejectedException(code, getMessage(), definite, more);
     }
 
-    /** The same refusal without that fact. */
+    /** Returns a copy without this metadata entry. */
     public RejectedException without(String name) {
         Map<String, String> fewer = new TreeMap<>(metadata);
         fewer.remove(name);
         return new RejectedException(code, getMessage(), definite, fewer);
     }
 
-    /** The same refusal, its effect unknown. */
+    /** Returns a copy that is not {@link #definite}, for a request whose outcome is unknown. */
     public RejectedException indefinite() {
         return new RejectedException(code, getMessage(), false, metadata);
     }
@@ -53,14 +56,14 @@ public final class RejectedException extends RuntimeException {
         return code;
     }
 
-    /** True: nothing happened. False: it may have happened. */
+    /** Returns true if the request had no effect, and false if it may have taken effect. */
     public boolean definite() {
         return definite;
     }
 
     /**
-     * Facts by name, sorted: {@code leader_id}, {@code leader_address}, {@code suggestion}, {@code
-     * limit}, ...
+     * Returns details of the error, sorted by name, such as {@code leader_id}, {@code
+     * leader_address}, {@code suggestion} and {@code limit}.
      */
     public Map<String, String> metadata() {
         return metadata;
@@ -72,7 +75,7 @@ public final class RejectedException extends RuntimeException {
         return message == null ? code.name() : message;
     }
 
-    /** With the facts: in a log, or as the cause of another exception, this is all that is seen. */
+    /** Includes the metadata, because a log or a chain of causes shows only this text. */
     @Override
     @SuppressWarnings("OverrideThrowableToString") // the message is a sentence that commands print
     public String toString() {

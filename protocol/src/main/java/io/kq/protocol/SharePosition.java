@@ -13,7 +13,8 @@ import java.util.Map;
  */
 public record SharePosition(long startOffset, OffsetRanges finished) {
     /**
-     * For all partitions of a group together, so that they fit into one message and one Raft entry.
+     * The most ranges across all partitions of a group, so that they fit into one message and one
+     * Raft entry.
      */
     public static final int RANGES_MAX = 200_000;
 
@@ -22,7 +23,7 @@ public record SharePosition(long startOffset, OffsetRanges finished) {
         finished = finished.within(startOffset, Long.MAX_VALUE);
     }
 
-    /** Nothing after the start offset is finished. */
+    /** A position with no finished offsets after the start offset. */
     public static SharePosition at(long startOffset) {
         return new SharePosition(startOffset, OffsetRanges.NONE);
     }
@@ -31,17 +32,23 @@ public record SharePosition(long startOffset, OffsetRanges finished) {
         return offset < startOffset || finished.contains(offset);
     }
 
-    /** After the last finished record. A log must reach it for the position to apply in full. */
+    /**
+     * The offset after the last finished record. A log must reach it for the position to apply in
+     * full.
+     */
     public long endOffset() {
         return finished.isEmpty() ? startOffset : finished.end();
     }
 
-    /** For a log that ends at this offset, and gives the later offsets to new records. */
+    /**
+     * Truncates this position for a log that ends at this offset, and will reuse the later offsets
+     * for new records.
+     */
     public SharePosition before(long offset) {
         return new SharePosition(Math.min(startOffset, offset), finished.within(0, offset));
     }
 
-    /** What is finished in both. */
+    /** The position that has only the records that both have finished. */
     public SharePosition intersection(SharePosition other) {
         return new SharePosition(
                 Math.min(startOffset, other.startOffset),
@@ -57,7 +64,8 @@ public record SharePosition(long startOffset, OffsetRanges finished) {
     }
 
     /**
-     * Keeps the longest {@code rangesMax} finished ranges of all. The others' records run again.
+     * Keeps the {@code rangesMax} longest finished ranges across all positions. The records of the
+     * dropped ranges are delivered again.
      */
     public static <K> Map<K, SharePosition> limited(
             Map<K, SharePosition> positions, int rangesMax) {

@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Copies of maps for values that never change. */
+/** Makes sorted, unmodifiable copies of maps and sets for immutable values. */
 public final class SortedCopy {
 
     private SortedCopy() {}
 
     /**
-     * Unmodifiable, in the order of its keys. All empty ones are one object: most topics have no
-     * setting of their own, and whatever a topic keeps, the collector copies while the node waits.
+     * Returns an unmodifiable copy, sorted by key. All empty maps share one instance, because most
+     * topics have no configs and every object per topic lengthens garbage collection pauses.
      */
     public static <V> Map<String, V> of(Map<String, V> map) {
         return map.isEmpty()

@@ -3,24 +3,24 @@ package io.kq.protocol;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Finds what a misspelt name was meant to be. */
+/** Suggests the intended name for a misspelled one. */
 public final class Suggestion {
 
     /**
-     * Comparisons of characters that a misspelt name is worth, some milliseconds: nodes look for
-     * what was meant while others wait, and strangers choose how long names are.
+     * Limits one search to a few milliseconds of character comparisons. A node searches while other
+     * requests wait, and untrusted clients choose the lengths of names.
      */
     private static final long COMPARISONS_MAX = 2_000_000;
 
-    /** Names of another length cost no comparison, but still a visit each. */
+    /** Limits the candidates, because even those that are skipped for their length cost time. */
     private static final int CANDIDATES_MAX = 50_000;
 
     private Suggestion() {}
 
     /**
-     * The known name nearest to {@code typed}, if it is near: at most a third of its characters
-     * differ and not all, counting a swap of two neighbours as one (optimal string alignment
-     * distance). Nothing where there are too many to compare.
+     * Returns the known name nearest to {@code typed}, if at most a third of the characters differ,
+     * and not all. A swap of two neighbours counts as one difference (optimal string alignment
+     * distance). Returns empty if there are too many names to compare.
      */
     public static Optional<String> nearest(String typed, Collection<String> known) {
         if (known.size() > CANDIDATES_MAX) {

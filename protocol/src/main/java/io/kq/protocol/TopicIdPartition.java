@@ -4,8 +4,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition by its topic's id, as nodes and disks know it: a topic made anew under an old name is
- * another one.
+ * Identifies a partition by its topic's id, as nodes and log directories do. A topic that is
+ * recreated under the same name has a different id.
  */
 public record TopicIdPartition(UUID topicId, int partition)
         implements Comparable<TopicIdPartition> {
@@ -17,8 +17,9 @@ public record TopicIdPartition(UUID topicId, int partition)
     }
 
     /**
-     * These two are written out because groups are maps of thousands of partitions: a record's own
-     * are slow until they are compiled, just when all members come at once.
+     * This and {@link #hashCode} are written out because a record's generated methods are slow
+     * until the JIT compiles them. Groups keep maps of thousands of partitions, and use them most
+     * when all members join at once.
      */
     @Override
     public boolean equals(@Nullable Object other) {

@@ -3,18 +3,18 @@ package io.kq.protocol;
 import java.util.NavigableSet;
 import java.util.Optional;
 
-/** The rules for names of topics, the same for every client and node. */
+/** The rules for topic names, which all clients and nodes share. */
 public final class TopicName {
 
     /**
-     * Longest name, in characters: leaves room for {@code -<partition>} and a suffix in a file
-     * name.
+     * The maximum length in characters, which leaves room for {@code -<partition>} and a suffix in
+     * a file name.
      */
     public static final int LENGTH_MAX = 249;
 
     private TopicName() {}
 
-    /** Says what is wrong with {@code name}, or empty if nothing is. */
+    /** Returns why {@code name} is invalid, or empty if it is valid. */
     public static Optional<String> problem(String name) {
         if (name.isEmpty()) {
             return Optional.of("a topic name must not be empty");
@@ -41,10 +41,10 @@ public final class TopicName {
     }
 
     /**
-     * Another of {@code names} that becomes one with {@code name} where '.' and '_' mean the same
-     * (metric names). Looks only at those that begin alike, and at each at most once.
+     * Returns another of {@code names} that collides with {@code name} in metric names, where '.'
+     * and '_' are equivalent. It visits only names with a matching prefix, and each at most once.
      *
-     * @param names in their natural order
+     * @param names sorted in their natural order
      */
     public static Optional<String> collision(String name, NavigableSet<String> names) {
         String lowest = name.replace('_', '.');

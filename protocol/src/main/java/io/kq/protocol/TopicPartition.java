@@ -1,6 +1,6 @@
 package io.kq.protocol;
 
-/** A partition by its topic's name, as clients speak of it. */
+/** Identifies a partition by its topic's name, as clients do. */
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
 
     public TopicPartition {

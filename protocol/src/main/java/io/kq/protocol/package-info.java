@@ -1,6 +1,6 @@
 /**
- * The words that both sides of the wire share: topics, partitions, offsets, error codes, names.
- * Immutable values, any thread. May call {@code runtime} only.
+ * The types that clients and nodes share: topics, partitions, offsets, error codes and names. They
+ * are immutable and thread-safe. May import only {@code runtime}.
  */
 @NullMarked
 package io.kq.protocol;
