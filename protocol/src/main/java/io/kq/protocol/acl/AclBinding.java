@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * One ACL: {@code principal} is allowed, or denied, {@code operation} on the resources that the
- * type, name and pattern name. Ordered by resource, then principal.
+ * One ACL, which allows or denies a principal an operation on the resources that match its type,
+ * name and pattern. ACLs sort by resource, then by principal.
  *
  * @param host the IP address or CIDR range of the clients that it applies to, or {@link #ANY_HOST}
  */
@@ -51,7 +51,7 @@ public record AclBinding(
         this(type, name, pattern, principal, operation, permission, ANY_HOST);
     }
 
-    /** The same ACL for the clients at this IP address. */
+    /** Returns a copy that applies to the clients at this IP address. */
     public AclBinding withHost(String address) {
         return new AclBinding(type, name, pattern, principal, operation, permission, address);
     }
@@ -65,7 +65,7 @@ public record AclBinding(
         return AddressRange.parse(host).isPresent();
     }
 
-    /** Whether it has a value of a later version. Such an ACL can only be displayed. */
+    /** Whether it has a value from a later version. Such an ACL can only be displayed. */
     public boolean hasUnknownPart() {
         return type == ResourceType.UNKNOWN
                 || pattern == PatternType.UNKNOWN
@@ -82,8 +82,8 @@ public record AclBinding(
     }
 
     /**
-     * Says for a person what is wrong with it, or empty if nothing is. {@link AclRules} takes such
-     * ones too: this is asked before a binding is made.
+     * Returns a human-readable reason why this ACL is invalid, or empty if it is valid. Check it
+     * before creating an ACL, because {@link AclRules} does not.
      */
     public Optional<String> problem() {
         if (hasUnknownPart()) {
@@ -163,8 +163,8 @@ public record AclBinding(
     }
 
     /**
-     * The binding as one line, which {@link #parse} reads. For what has to be kept or handed back
-     * as text; not for people. Older versions read it unless it {@link #isExtended}.
+     * Encodes this ACL as one line that {@link #parse} reads. The format is for programs, not for
+     * display. Older versions can read it unless it {@link #isExtended}.
      */
     public String toLine() {
         String line =
@@ -180,9 +180,9 @@ public record AclBinding(
     }
 
     /**
-     * What {@link #toLine} wrote.
+     * Parses a line that {@link #toLine} wrote.
      *
-     * @throws IllegalArgumentException it wrote no such line
+     * @throws IllegalArgumentException if the line is malformed
      */
     public static AclBinding parse(String line) {
         String[] parts = line.split(SEPARATOR, -1);

@@ -3,10 +3,10 @@ package io.kq.protocol.acl;
 import java.util.List;
 
 /**
- * A client, with all that a decision by ACLs depends on.
+ * The properties of a client that an authorization decision depends on.
  *
- * @param address as {@link java.net.InetAddress#getHostAddress} writes it; empty: only the ACLs for
- *     all hosts apply
+ * @param address as {@link java.net.InetAddress#getHostAddress} writes it; if empty, only the ACLs
+ *     for all hosts apply
  * @param allowedIfNoAcl whether it may do anything to a resource that no ACL applies to
  * @param groupsEnabled whether the ACLs of its groups apply, stored or from its token
  * @param tokenGroups the groups that its token claims
@@ -20,7 +20,10 @@ public record AclClient(
         List<Principal> tokenGroups,
         boolean rangesEnabled) {
 
-    /** Among the token's groups: the provider left the list out, so every group's denials apply. */
+    /**
+     * Marks a token whose identity provider omitted the list of groups. The DENY ACLs of every
+     * group then apply.
+     */
     public static final Principal UNLISTED_GROUPS = Principal.group("*");
 
     public AclClient {

@@ -4,12 +4,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses bindings. What is left out is any.
+ * Selects ACLs. An empty component matches any value.
  *
- * @param name what of it is meant says {@code names}
- * @param principal exactly this one: {@code User:*} chooses the bindings for everybody, not all
- * @param operation exactly this one: {@link AclOperation#ALL} is one of its own here
- * @param host exactly this text: {@code *} chooses the bindings for all hosts, not all
+ * @param name a resource name, which is matched as {@code names} specifies
+ * @param principal matched exactly: {@code User:*} selects the ACLs for that wildcard, not all ACLs
+ * @param operation matched exactly: {@link AclOperation#ALL} selects only the ACLs for that
+ *     operation
+ * @param host matched exactly: {@code *} selects the ACLs for all hosts, not all ACLs
  */
 public record AclFilter(
         Optional<ResourceType> type,
@@ -21,7 +22,7 @@ public record AclFilter(
         Optional<String> host)
         implements Predicate<AclBinding> {
 
-    /** Chooses all. */
+    /** Matches all ACLs. */
     public static final AclFilter ALL =
             new AclFilter(
                     Optional.empty(),
@@ -42,7 +43,7 @@ public record AclFilter(
         this(type, name, names, principal, operation, permission, Optional.empty());
     }
 
-    /** Chooses what is said about resources. */
+    /** A filter for the ACLs of a resource. */
     public static AclFilter of(ResourceType type, String name, NameFilter names) {
         return new AclFilter(
                 Optional.of(type),
@@ -53,33 +54,36 @@ public record AclFilter(
                 Optional.empty());
     }
 
-    /** The same with another meaning of names; without a name it chooses by pattern alone. */
+    /**
+     * Returns a copy that matches names differently. Without a name, it selects by pattern type
+     * alone.
+     */
     public AclFilter with(NameFilter others) {
         return new AclFilter(type, name, others, principal, operation, permission, host);
     }
 
-    /** Only what is said of {@code who}. */
+    /** Returns a copy that matches only this principal. */
     public AclFilter with(Principal who) {
         return new AclFilter(type, name, names, Optional.of(who), operation, permission, host);
     }
 
-    /** Only what is said about {@code what}. */
+    /** Returns a copy that matches only this operation. */
     public AclFilter with(AclOperation what) {
         return new AclFilter(type, name, names, principal, Optional.of(what), permission, host);
     }
 
-    /** Only what allows, or only what denies. */
+    /** Returns a copy that matches only this permission. */
     public AclFilter with(AclPermission which) {
         return new AclFilter(type, name, names, principal, operation, Optional.of(which), host);
     }
 
-    /** Only the bindings with this host. */
+    /** Returns a copy that matches only this host. */
     public AclFilter withHost(String where) {
         return new AclFilter(
                 type, name, names, principal, operation, permission, Optional.of(where));
     }
 
-    /** Whether every binding that it can choose is {@linkplain AclBinding#isExtended extended}. */
+    /** Whether every ACL that it can match is {@linkplain AclBinding#isExtended extended}. */
     public boolean isExtended() {
         return host.filter(one -> !one.equals(AclBinding.ANY_HOST)).isPresent()
                 || principal.filter(one -> !one.isUser()).isPresent()

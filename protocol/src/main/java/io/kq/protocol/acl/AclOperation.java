@@ -3,7 +3,7 @@ package io.kq.protocol.acl;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What is done to a resource. Kafka's names, and what they mean there. */
+/** An operation on a resource. The names and their meanings are Kafka's. */
 public enum AclOperation {
     READ,
     WRITE,
@@ -11,13 +11,13 @@ public enum AclOperation {
     DELETE,
     ALTER,
     DESCRIBE,
-    /** What nodes ask of each other. */
+    /** Requests between nodes. */
     CLUSTER_ACTION,
     DESCRIBE_CONFIGS,
     ALTER_CONFIGS,
-    /** To write with sequence numbers, whatever the topic. */
+    /** Idempotent writes, on any topic. */
     IDEMPOTENT_WRITE,
-    /** In a binding: each of the others. */
+    /** In an ACL, all operations. */
     ALL,
     /** Kafka's, for delegation tokens. No request of kq needs it. */
     CREATE_TOKENS,
@@ -29,8 +29,8 @@ public enum AclOperation {
     UNKNOWN;
 
     /**
-     * What whoever is allowed this one may do besides. Being denied it implies this for {@link
-     * #ALL} only.
+     * Returns the operations that allowing this one also allows. A denial extends to them only for
+     * {@link #ALL}.
      */
     public Set<AclOperation> implied() {
         return switch (this) {

@@ -1,9 +1,9 @@
 package io.kq.protocol.acl;
 
-/** What a binding says about an operation. */
+/** Whether an ACL allows or denies its operation. */
 public enum AclPermission {
     ALLOW,
-    /** Stronger than any {@link #ALLOW}. */
+    /** Takes precedence over any {@link #ALLOW}. */
     DENY,
     /** Only in responses: a value of a later version. */
     UNKNOWN

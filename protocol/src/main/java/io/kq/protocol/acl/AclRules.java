@@ -13,15 +13,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of bindings and what follows from them. As with Kafka's authorizer: what nothing allows is
- * denied, a denial is stronger than whatever allows, and some operations imply others ({@link
- * AclOperation#implied}). Immutable, any thread.
+ * Evaluates a set of ACLs as Kafka's authorizer does: an operation that no ACL allows is denied,
+ * DENY takes precedence over ALLOW, and some operations imply others ({@link
+ * AclOperation#implied}). Immutable and thread-safe.
  *
- * <p>Knows no super users, and not whether rules are to be obeyed at all: that is the caller's.
+ * <p>The caller handles super users, and decides whether ACLs are enforced at all.
  */
 public final class AclRules {
 
-    /** No binding: everything is denied. */
+    /** The rules without any ACL, which deny everything. */
     public static final AclRules NONE =
             new AclRules(Collections.emptyNavigableSet(), Collections.emptyMap(), UserGroups.NONE);
 
@@ -30,10 +30,16 @@ public final class AclRules {
 
     private final Map<Principal, HostIndex<Map<ResourceType, NameRules>>> byPrincipal;
 
-    /** All bindings in one index; null until a client that is allowed if no ACL applies asks. */
+    /**
+     * An index of all ACLs, built on the first check for a client that is allowed if no ACL
+     * applies.
+     */
     private volatile @Nullable Map<ResourceType, NameRules> ofAll;
 
-    /** The denials of all groups, by host; null until a client with unlisted groups asks. */
+    /**
+     * The DENY ACLs of all groups by host, built on the first check for a client with unlisted
+     * groups.
+     */
     private volatile @Nullable HostIndex<Map<ResourceType, NameRules>> groupDenials;
 
     private AclRules(
@@ -45,14 +51,14 @@ public final class AclRules {
         this.byPrincipal = byPrincipal;
     }
 
-    /** These bindings' rules. */
+    /** Returns the rules for these ACLs. */
     public static AclRules of(Collection<AclBinding> bindings) {
         return NONE.with(bindings, List.of());
     }
 
     /**
-     * The rules without {@code removed} and then with {@code added}. Costs a copy of the set and
-     * the work for the principals that are named.
+     * Returns a copy with {@code removed} deleted and then {@code added} inserted. It copies the
+     * set, and rebuilds the indexes of only the affected principals.
      */
     public AclRules with(Collection<AclBinding> added, Collection<AclBinding> removed) {
         if (added.stream().anyMatch(AclBinding::hasUnknownPart)) {
@@ -83,7 +89,7 @@ public final class AclRules {
         return new AclRules(Collections.unmodifiableNavigableSet(changed), rules, groups);
     }
 
-    /** The same bindings with these memberships. */
+    /** Returns a copy with these memberships. */
     public AclRules with(UserGroups others) {
         return new AclRules(bindings, byPrincipal, others);
     }
@@ -92,7 +98,7 @@ public final class AclRules {
         return groups;
     }
 
-    /** The bindings and memberships, which share one limit. */
+    /** The number of ACLs and memberships, which share one limit. */
     public int size() {
         return bindings.size() + groups.memberships().size();
     }
@@ -111,12 +117,15 @@ public final class AclRules {
         return rules;
     }
 
-    /** All bindings, in their order. */
+    /** All ACLs, sorted. */
     public NavigableSet<AclBinding> bindings() {
         return bindings;
     }
 
-    /** What the client may do to the resources of this type. Quick enough for each request. */
+    /**
+     * Returns what the client may do to the resources of this type. Fast enough to call for every
+     * request.
+     */
     public Grants grants(AclClient client, ResourceType type) {
         List<NameRules> own = new ArrayList<>(4);
         for (Principal principal : principalsOf(client)) {

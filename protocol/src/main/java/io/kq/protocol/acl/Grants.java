@@ -3,10 +3,10 @@ package io.kq.protocol.acl;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one client may do to the resources of one type. Immutable, any thread. */
+/** What one client may do to the resources of one type. Immutable and thread-safe. */
 public final class Grants {
 
-    /** The ACLs for the client's principal or any, from its address or any. */
+    /** The ACLs that match the client's principals and address, including wildcards. */
     private final List<NameRules> own;
 
     /** The ACLs of all clients, if a resource without any is allowed; otherwise null. */
@@ -26,7 +26,10 @@ public final class Grants {
         return OperationBits.allow(bits, operation) || (all != null && all.about(name) == 0);
     }
 
-    /** The same for a name with this prefix that no longer prefix or literal ACL applies to. */
+    /**
+     * Like {@link #allows}, for a name with this prefix that no longer prefix or literal ACL
+     * applies to.
+     */
     private boolean allowsOthers(AclOperation operation, String prefix) {
         int bits = 0;
         for (NameRules rules : own) {
@@ -36,12 +39,17 @@ public final class Grants {
                 || (all != null && all.aboutOthers(prefix) == 0);
     }
 
-    /** Whether there is a name, of an existing resource or not, for which it is allowed. */
+    /**
+     * Whether the operation is allowed for at least one name, whether or not that resource exists.
+     */
     public boolean allowsAny(AclOperation operation) {
         return anyDecisionIs(true, operation, "");
     }
 
-    /** Whether it is allowed for each name with this prefix, of an existing resource or not. */
+    /**
+     * Whether the operation is allowed for every name with this prefix, whether or not that
+     * resource exists.
+     */
     public boolean allowsEach(AclOperation operation, String prefix) {
         return !anyDecisionIs(false, operation, prefix);
     }

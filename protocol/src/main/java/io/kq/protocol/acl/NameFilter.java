@@ -1,17 +1,17 @@
 package io.kq.protocol.acl;
 
-/** Which bindings are meant by a name in an {@link AclFilter}. Kafka's words. */
+/** How an {@link AclFilter} matches its resource name, as with Kafka's pattern types. */
 public enum NameFilter {
-    /** Those that give this name, literal or as a prefix. */
+    /** ACLs with this name, whether literal or prefixed. */
     ANY,
-    /** Literal ones only. */
+    /** Only literal ACLs. */
     LITERAL,
-    /** Prefixes only. */
+    /** Only prefixed ACLs. */
     PREFIXED,
-    /** All that hold for the resource of this name. */
+    /** All ACLs that apply to the resource of this name, including wildcards and prefixes. */
     MATCH;
 
-    /** Whether a binding's pattern is meant at all, whatever its name. */
+    /** Whether this filter matches the pattern type, regardless of the name. */
     boolean takes(PatternType pattern) {
         return switch (this) {
             case ANY, MATCH -> true;
@@ -20,7 +20,7 @@ public enum NameFilter {
         };
     }
 
-    /** Whether a binding is meant by {@code name}. */
+    /** Whether this filter matches the ACL for {@code name}. */
     boolean takes(AclBinding binding, String name) {
         if (this != MATCH) {
             return takes(binding.pattern()) && binding.name().equals(name);
@@ -29,7 +29,7 @@ public enum NameFilter {
             case LITERAL ->
                     binding.name().equals(name) || binding.name().equals(AclBinding.ANY_NAME);
             case PREFIXED -> name.startsWith(binding.name());
-            // It may apply.
+            // An unknown pattern type may apply to the name.
             case UNKNOWN -> true;
         };
     }

@@ -1,10 +1,10 @@
 package io.kq.protocol.acl;
 
-/** How a binding names resources. */
+/** How an ACL's name matches resources. */
 public enum PatternType {
-    /** The one with this name; {@link AclBinding#ANY_NAME} stands for all. */
+    /** Matches the resource with exactly this name. {@link AclBinding#ANY_NAME} matches all. */
     LITERAL,
-    /** All whose names begin so. */
+    /** Matches all resources whose names start with this prefix. */
     PREFIXED,
     /** Only in responses: a value of a later version. */
     UNKNOWN

@@ -1,9 +1,9 @@
 package io.kq.protocol.acl;
 
 /**
- * Who asks. Written as Kafka writes it, {@code User:alice}.
+ * The identity of a client, written as in Kafka: {@code User:alice}.
  *
- * @param name without the type; never empty
+ * @param name the name without the type; never empty
  * @param type {@link #USER} for every client. An ACL may also name a {@link #GROUP}; with another
  *     type it applies to no client.
  */
@@ -15,12 +15,12 @@ public record Principal(String name, String type) implements Comparable<Principa
     /** In an ACL: the users whose token or stored membership names the group. */
     public static final String GROUP = "Group";
 
-    /** Who did not say who they are. */
+    /** The principal of a client that has not authenticated. */
     public static final Principal ANONYMOUS = new Principal("ANONYMOUS");
 
     /**
-     * In a binding: everybody, {@link #ANONYMOUS} too. Nobody is this one: whoever authenticates
-     * must refuse the name {@code *}.
+     * The wildcard, which in an ACL matches every client, including {@link #ANONYMOUS}. No client
+     * may have this principal, so an authenticator must reject the name {@code *}.
      */
     public static final Principal ANYBODY = new Principal("*");
 
@@ -44,9 +44,9 @@ public record Principal(String name, String type) implements Comparable<Principa
     }
 
     /**
-     * Reads {@code User:alice}.
+     * Parses a principal such as {@code User:alice}.
      *
-     * @throws IllegalArgumentException with a message for a person
+     * @throws IllegalArgumentException if it is malformed, with a human-readable message
      */
     public static Principal parse(String text) {
         int colon = text.indexOf(':');

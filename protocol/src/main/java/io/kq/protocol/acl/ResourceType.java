@@ -15,7 +15,7 @@ import static io.kq.protocol.acl.AclOperation.WRITE;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What operations are done to. Kafka's names. */
+/** The types of resources that ACLs protect, with Kafka's names. */
 public enum ResourceType {
     /** The cluster as a whole. There is one, and its name is {@link #CLUSTER_NAME}. */
     CLUSTER,
@@ -37,11 +37,11 @@ public enum ResourceType {
     /** Only in responses: a value of a later version. */
     UNKNOWN;
 
-    /** The name of the only resource of type {@link #CLUSTER}, Kafka's. */
+    /** The name of the only resource of type {@link #CLUSTER}, as in Kafka. */
     public static final String CLUSTER_NAME = "kafka-cluster";
 
     /**
-     * The operations that requests perform on such a resource, {@link AclOperation#ALL} among it.
+     * The operations that requests perform on such a resource, including {@link AclOperation#ALL}.
      */
     public Set<AclOperation> operations() {
         return switch (this) {

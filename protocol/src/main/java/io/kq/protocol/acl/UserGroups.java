@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** The stored memberships of users in groups. Immutable, any thread. */
+/** The stored memberships of users in groups. Immutable and thread-safe. */
 public final class UserGroups {
 
     public static final UserGroups NONE = new UserGroups(List.of());
@@ -25,7 +25,7 @@ public final class UserGroups {
         }
     }
 
-    /** By group, then user. */
+    /** All memberships, sorted by group and user. */
     public NavigableSet<UserMembership> memberships() {
         return memberships;
     }

@@ -1,6 +1,7 @@
 /**
- * Who may do what, in Kafka's words. Entry type: {@link io.kq.protocol.acl.AclRules}, the decision.
- * Immutable values, any thread. May call {@code io.kq.protocol}.
+ * ACLs, with Kafka's model and names. {@link io.kq.protocol.acl.AclBinding} is one ACL, and {@link
+ * io.kq.protocol.acl.AclRules} evaluates a set of them. The types are immutable and thread-safe.
+ * May import {@code io.kq.protocol}.
  */
 @NullMarked
 package io.kq.protocol.acl;
