@@ -9,10 +9,10 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file with the text of a backup, {@link BackupText}. Blocking. */
+/** Reads and writes a backup file, in the format of {@link BackupText}. The methods block. */
 public final class BackupFile {
 
-    /** Larger than any backup: what is more is something else, and is not read into memory. */
+    /** Larger than any backup. A larger file is rejected without being read into memory. */
     private static final long BYTES_MAX = 1L << 30;
 
     /** Decoding takes several times a file's size in memory. */
@@ -20,16 +20,19 @@ public final class BackupFile {
 
     private BackupFile() {}
 
-    /** Writes the file so that a crash leaves the former one or the whole. */
+    /**
+     * Writes the file atomically, so that a crash leaves either the old file or the complete new
+     * one.
+     */
     public static void write(Path file, ClusterBackup backup) throws IOException {
         DurableFile.replace(file, BackupText.of(backup).getBytes(UTF_8));
     }
 
     /**
-     * Reads a file that {@link #write} made. Nothing of a damaged one is taken.
+     * Reads a file that {@link #write} wrote. A damaged file is rejected as a whole.
      *
-     * @throws IOException it cannot be read, is cut short or damaged, is of a newer version, or no
-     *     backup at all; the message says so to a person
+     * @throws IOException if the file is unreadable, truncated, damaged, from a newer version, or
+     *     not a backup; the human-readable message says which
      */
     public static ClusterBackup read(Path file) throws IOException {
         try {
@@ -44,7 +47,10 @@ public final class BackupFile {
         }
     }
 
-    /** A copy that went through an editor or a checkout is as good, if its checksum matches. */
+    /**
+     * Accepts a copy that an editor or a checkout has converted, provided that its checksum then
+     * matches.
+     */
     private static String text(Path file) throws IOException {
         String text =
                 Files.size(file) > CONVERTED_BYTES_MAX

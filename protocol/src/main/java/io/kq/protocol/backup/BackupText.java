@@ -37,9 +37,9 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * A backup as text: one fact a line, its fields with blanks between them, each as in a URL, so that
- * a person can read it and compare two. The last line is the CRC32C of all before it. Equal backups
- * give equal texts. Any thread.
+ * The text format of a backup. Each line is one entry with space-separated, URL-encoded fields, so
+ * that backups can be read and compared. The last line is the CRC32C of everything before it. Equal
+ * backups have equal texts. The static methods are thread-safe.
  */
 public final class BackupText {
 
@@ -109,7 +109,7 @@ public final class BackupText {
         return of(backup, READABLE_LEVEL);
     }
 
-    /** The same contents, for a client that knows the lines up to this {@code metadata.version}. */
+    /** Returns the text for a client that knows the lines up to this {@code metadata.version}. */
     public static String of(ClusterBackup backup, int readableLevel) {
         return chunksOf(backup, readableLevel).stream()
                 .map(chunk -> new String(chunk, UTF_8))
@@ -117,8 +117,8 @@ public final class BackupText {
     }
 
     /**
-     * The same as bytes, in no more memory than their size: a backup can be a large part of a
-     * node's heap.
+     * Returns the text as chunks of bytes, which need no more memory than their size. A backup can
+     * be a large part of a node's heap.
      */
     public static List<byte[]> chunksOf(ClusterBackup backup) {
         return chunksOf(backup, READABLE_LEVEL);
@@ -144,21 +144,21 @@ public final class BackupText {
     }
 
     /**
-     * The backup of which {@link #of} made this text.
+     * Parses a text that {@link #of} returned.
      *
-     * @throws IllegalArgumentException it is cut short or damaged, of a newer version, or no backup
-     *     at all; the message says so to a person
+     * @throws IllegalArgumentException if the text is truncated, damaged, from a newer version, or
+     *     not a backup; the human-readable message says which
      */
     public static ClusterBackup parse(String text) {
         return parse(text.getBytes(UTF_8));
     }
 
-    /** The same without a copy of the text. */
+    /** Parses a backup from its bytes, without copying them. */
     public static ClusterBackup parse(byte[] text) {
         return parse(text, kind -> true);
     }
 
-    /** The same without schemas, ACLs and committed offsets, which can be most of a backup. */
+    /** Parses a backup without its schemas, ACLs and committed offsets, which can be most of it. */
     public static ClusterBackup parseOutline(byte[] text) {
         return parse(
                 text,

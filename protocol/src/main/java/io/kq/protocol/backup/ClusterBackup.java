@@ -23,14 +23,16 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The metadata of a cluster: its topics, who may do what, and how far its consumer groups had come.
- * All but the groups is of one moment; each group is as it was at one. No records: those are in the
- * data directories, which are found again by the topics' ids.
+ * A backup of a cluster's metadata: its topics, ACLs and other settings, and its groups' committed
+ * offsets. Everything except the groups is one consistent snapshot, and each group is consistent in
+ * itself. The backup has no records: those are in the data directories, which a restore matches by
+ * topic id.
  *
- * @param clusterId of the cluster that it was taken from
- * @param takenAtMillis wall clock
+ * @param clusterId the id of the cluster that it was taken from
+ * @param takenAtMillis the wall-clock time of the backup
  * @param schemas the schema registry's current records
- * @param tiers tiered storage; its pointers are stale as soon as the cluster uploads again
+ * @param tiers the state of tiered storage; its pointers are stale as soon as the cluster uploads
+ *     again
  */
 public record ClusterBackup(
         String clusterId,
@@ -69,12 +71,12 @@ public record ClusterBackup(
     }
 
     /**
-     * What holds for the cluster and its clients.
+     * The cluster-wide settings and access rules.
      *
-     * @param featureLevels which kinds of metadata there may be, {@code metadata.version} first
-     * @param credentials of the users who log in with a password
+     * @param featureLevels the enabled feature levels, chiefly {@code metadata.version}
+     * @param credentials the credentials of the users who log in with a password
      * @param balancing the balancer's policy and the pinned partitions
-     * @param memberships of users in the groups that ACLs name
+     * @param memberships the memberships of users in the groups that ACLs name
      */
     public record Rules(
             SortedMap<String, Integer> featureLevels,
@@ -151,7 +153,7 @@ public record ClusterBackup(
     }
 
     /**
-     * What operators have told the balancer.
+     * The balancer settings that operators have made.
      *
      * @param excluded brokers that are being decommissioned
      * @param pinned the partitions with an explicit assignment, by topic id
@@ -169,7 +171,7 @@ public record ClusterBackup(
             pinned = Collections.unmodifiableSortedMap(new TreeMap<>(pinned));
         }
 
-        /** The same with these pinned partitions. */
+        /** Returns a copy with these pinned partitions. */
         public Balancing withPinned(Map<UUID, List<Integer>> partitions) {
             return new Balancing(automatic, paused, excluded, partitions);
         }
@@ -207,7 +209,7 @@ public record ClusterBackup(
             this(pointers, tombstones, formerlyCompacted, Map.of(), Kept.NONE);
         }
 
-        /** The same with these log ends. */
+        /** Returns a copy with these log end offsets. */
         public Tiers withLogEnds(Map<TopicIdPartition, Long> ends) {
             return new Tiers(pointers, tombstones, formerlyCompacted, ends, kept);
         }
@@ -230,9 +232,9 @@ public record ClusterBackup(
     public record UserCredential(String user, ScramCredential credential) {}
 
     /**
-     * A setting that a broker was given while it ran.
+     * A dynamic broker config.
      *
-     * @param brokerId {@link #ALL}: of all that have none of their own
+     * @param brokerId the broker's id, or {@link #ALL} for the cluster-wide default
      */
     public record BrokerSetting(int brokerId, String name, String value) {
         public static final int ALL = -1;
@@ -241,8 +243,8 @@ public record ClusterBackup(
     /**
      * A topic.
      *
-     * @param partitions by index
-     * @param configs what was set for it
+     * @param partitions sorted by index
+     * @param configs the configs that are set on the topic
      */
     public record Topic(
             String name,
@@ -261,8 +263,8 @@ public record ClusterBackup(
      * A partition.
      *
      * @param replicas the brokers that have its data, the preferred leader first
-     * @param adding those of them that a reassignment brings in
-     * @param removing those of them that leave when it is done
+     * @param adding the replicas that a reassignment is adding
+     * @param removing the replicas that a reassignment removes when it completes
      */
     public record Partition(
             List<Integer> replicas, int leaderEpoch, List<Integer> adding, List<Integer> removing) {
@@ -272,14 +274,14 @@ public record ClusterBackup(
             removing = List.copyOf(removing);
         }
 
-        /** A partition that stays where it is. */
+        /** A partition without a reassignment in progress. */
         public Partition(List<Integer> replicas, int leaderEpoch) {
             this(replicas, leaderEpoch, List.of(), List.of());
         }
     }
 
     /**
-     * A consumer group with what it has committed, or a share group.
+     * A consumer group with its committed offsets, or a share group.
      *
      * @param shareOffsets present for a share group, which has no {@code offsets}
      */
@@ -327,7 +329,7 @@ public record ClusterBackup(
             return new ShareOffset(0, NEW_EPOCH).at(position);
         }
 
-        /** The same at another position. */
+        /** Returns a copy at another position. */
         public ShareOffset at(SharePosition other) {
             return new ShareOffset(
                     Math.max(0, other.startOffset()), stateEpoch, other.finished(), leaderEpoch);
@@ -339,12 +341,12 @@ public record ClusterBackup(
     }
 
     /**
-     * How far a group has come in a partition.
+     * A group's committed offset in one partition.
      *
-     * @param offset of the next record to be read
-     * @param leaderEpoch of the record before it, -1: not known
-     * @param metadata the committer's own words
-     * @param author who wrote it, which mirrors need to know; empty: not recorded
+     * @param offset the offset of the next record to read
+     * @param leaderEpoch the leader epoch of the previous record, or -1 if unknown
+     * @param metadata application-defined text
+     * @param author who committed it, which mirrors need to know; empty if that was not recorded
      */
     public record Offset(
             long offset, int leaderEpoch, String metadata, long committedAtMillis, String author) {
@@ -353,17 +355,17 @@ public record ClusterBackup(
         }
     }
 
-    /** The same with these groups. */
+    /** Returns a copy with these groups. */
     public ClusterBackup withGroups(List<Group> others) {
         return new ClusterBackup(clusterId, takenAtMillis, rules, topics, others, schemas, tiers);
     }
 
-    /** The same with these records of the schema registry. */
+    /** Returns a copy with these records of the schema registry. */
     public ClusterBackup withSchemas(List<RegistryRecord> records) {
         return new ClusterBackup(clusterId, takenAtMillis, rules, topics, groups, records, tiers);
     }
 
-    /** The same with this state of tiered storage. */
+    /** Returns a copy with this state of tiered storage. */
     public ClusterBackup withTiers(Tiers others) {
         return new ClusterBackup(clusterId, takenAtMillis, rules, topics, groups, schemas, others);
     }
@@ -372,7 +374,10 @@ public record ClusterBackup(
         return topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
     }
 
-    /** For people: {@code 2 topics with 9 partitions, 1 consumer group, 3 ACLs}. */
+    /**
+     * Returns a human-readable summary, such as {@code 2 topics with 9 partitions, 1 consumer
+     * group, 3 ACLs}.
+     */
     public String contents() {
         StringBuilder text = new StringBuilder(count(topics.size(), "topic"));
         text.append(" with ").append(count(partitionCount(), "partition"));

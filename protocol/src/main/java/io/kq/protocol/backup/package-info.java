@@ -1,7 +1,7 @@
 /**
- * What a cluster has agreed on, in a file: the command line writes it, a node that restores a
- * cluster reads it. Entry types: {@link io.kq.protocol.backup.ClusterBackup}, {@link
- * io.kq.protocol.backup.BackupFile}. Any thread. May call {@code runtime}.
+ * Backups of a cluster's metadata. The command line writes them, and a node reads them to restore a
+ * cluster. Start with {@link io.kq.protocol.backup.ClusterBackup} and {@link
+ * io.kq.protocol.backup.BackupFile}. Thread-safe. May import {@code runtime}.
  */
 @NullMarked
 package io.kq.protocol.backup;
