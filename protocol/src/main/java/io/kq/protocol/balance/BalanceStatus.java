@@ -4,11 +4,11 @@ import io.kq.protocol.TopicPartition;
 import java.util.List;
 
 /**
- * What the balancer is doing, and what it would do.
+ * The balancer's state and plan.
  *
  * @param summary the state and its cause, as a sentence
- * @param moves those in progress, then the planned ones; at most as many as were asked for
- * @param brokers by id; empty if no plan was asked for
+ * @param moves the moves in progress, then the planned ones, up to the requested number
+ * @param brokers sorted by id; empty if no plan was requested
  * @param notes what the balancer cannot fix, as sentences
  */
 public record BalanceStatus(
@@ -34,10 +34,10 @@ public record BalanceStatus(
         /** No run is in progress. */
         IDLE,
         RUNNING,
-        /** Moves are held back, for example by a rolling restart. */
+        /** The balancer is postponing its moves, for example because of a rolling restart. */
         WAITING,
         PAUSED,
-        /** A state that a newer node gave. */
+        /** A newer node reported a state that this client does not know. */
         UNKNOWN
     }
 

@@ -12,6 +12,6 @@ public enum MoveReason {
     DISK_USE,
     /** Only the preferred leader changes, so nothing is copied. */
     LEADER_COUNT,
-    /** A reason that a newer node gave. */
+    /** A newer node reported a reason that this client does not know. */
     UNKNOWN
 }
