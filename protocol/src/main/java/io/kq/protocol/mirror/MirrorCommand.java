@@ -10,10 +10,10 @@ public sealed interface MirrorCommand {
     /**
      * Creates the mirror.
      *
-     * @param reverse topics that both clusters have become read-only here, and continue from their
-     *     ends
-     * @param replace an existing mirror gets the selection; its topics stay
-     * @param validateOnly changes nothing, and lists what would not arrive
+     * @param reverse whether topics that exist in both clusters become read-only here, and are
+     *     mirrored from their end offsets
+     * @param replace whether to replace an existing mirror's selection, which keeps its topics
+     * @param validateOnly whether to change nothing, and only list what would not be copied
      * @param accepted differences in access that are only warnings from now on ({@code
      *     access:User:alice}), and this cluster's topics whose access the mirror may change ({@code
      *     scope:payroll}, or {@code scope} for all)
@@ -73,8 +73,8 @@ public sealed interface MirrorCommand {
     /**
      * Deletes the mirror. Unless {@code deleteTopics} is set, no topic may be read-only.
      *
-     * @param force although the source has got records after the promotion, or cannot be checked
-     *     for them
+     * @param force whether to proceed even if the source has received records since the promotion,
+     *     or cannot be checked for them
      */
     record Delete(boolean deleteTopics, boolean force) implements MirrorCommand {
         public Delete(boolean deleteTopics) {

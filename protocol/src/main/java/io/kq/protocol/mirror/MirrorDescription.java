@@ -22,7 +22,7 @@ public record MirrorDescription(
         problems = List.copyOf(problems);
     }
 
-    /** The sum of the lags that are known; -1 if there are partitions and none is. */
+    /** The sum of the known partition lags, or -1 if there are partitions and no lag is known. */
     public long lag() {
         return partitions.stream()
                 .mapToLong(MirrorPartition::lag)
@@ -31,7 +31,7 @@ public record MirrorDescription(
                 .orElse(partitions.isEmpty() ? 0 : -1);
     }
 
-    /** That of the partition that is furthest behind. */
+    /** The time lag of the partition that is furthest behind. */
     public long lagMillis() {
         return partitions.stream().mapToLong(MirrorPartition::lagMillis).max().orElse(0);
     }

@@ -1,4 +1,7 @@
 package io.kq.protocol.mirror;
 
-/** One entry of the metadata about mirrors. It replaces the earlier one of its subject. */
+/**
+ * One metadata entry about mirrors. It replaces the earlier entry for the same mirror, topic or
+ * note.
+ */
 public sealed interface MirrorFact permits MirrorLink, MirroredTopic, MirrorNote {}

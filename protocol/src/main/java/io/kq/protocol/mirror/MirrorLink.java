@@ -4,10 +4,11 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
 /**
- * A mirror. It has neither the source's address nor credentials: those are in a file on each node.
+ * A mirror's entry in the metadata. The source's address and credentials are not part of it, but in
+ * a file on each node.
  *
  * @param salt XORed into copied producer ids, so that they differ from those of this cluster
- * @param generation grows with each change
+ * @param generation increases with every change
  */
 public record MirrorLink(
         String name,
@@ -20,7 +21,7 @@ public record MirrorLink(
 
     private static final long SALT_BIT = 1L << 62;
 
-    /** The names are stored. */
+    /** The state of a mirror. The names are stored, so they must not change. */
     public enum State {
         ACTIVE,
         PAUSED,

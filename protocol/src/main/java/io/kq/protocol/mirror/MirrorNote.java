@@ -8,7 +8,10 @@ package io.kq.protocol.mirror;
  */
 public record MirrorNote(String mirror, Kind kind, String key, String value) implements MirrorFact {
 
-    /** The names are stored. The {@linkplain #isExtended extended} ones come last. */
+    /**
+     * The kind of a note. The names are stored, so they must not change. The {@linkplain
+     * #isExtended extended} kinds come last.
+     */
     public enum Kind {
         /** An ACL or membership that follows the source, or an accepted difference in access. */
         ACL,
@@ -62,7 +65,7 @@ public record MirrorNote(String mirror, Kind kind, String key, String value) imp
         }
     }
 
-    /** A note whose presence says all. */
+    /** A note that carries no value beyond its presence. */
     public static MirrorNote flag(String mirror, Kind kind, String key) {
         return new MirrorNote(mirror, kind, key, "true");
     }

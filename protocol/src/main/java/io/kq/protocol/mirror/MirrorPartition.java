@@ -3,12 +3,13 @@ package io.kq.protocol.mirror;
 import io.kq.protocol.TopicPartition;
 
 /**
- * How far a partition is copied. Numbers that are not known are -1.
+ * The mirroring progress of a partition. Unknown numbers are -1.
  *
  * @param endOffset the high watermark; after a cutover, the first offset that was not copied
  * @param sourceEndOffset the source's high watermark, as last seen
  * @param lagMillis the time since the copy last had all of the source's records
- * @param detail why it does not copy, or what it has skipped or aborted; may be empty
+ * @param detail why the partition is not being copied, or what the mirror has skipped or aborted;
+ *     may be empty
  */
 public record MirrorPartition(
         TopicPartition partition,
@@ -19,11 +20,11 @@ public record MirrorPartition(
         long lagMillis,
         String detail) {
 
-    /** What the partition's leader does. */
+    /** The mirroring state of the partition's leader. */
     public enum State {
         /** Its last records equal the source's, and it fetches the next ones. */
         COPYING,
-        /** It is connecting, or has met an error that may pass. */
+        /** It is connecting, or retrying after a transient error. */
         RETRYING,
         PAUSED,
         /** It cannot continue the source's log. An operator has to decide. */
@@ -40,7 +41,7 @@ public record MirrorPartition(
         return new MirrorPartition(partition, State.UNAVAILABLE, -1, -1, -1, -1, why);
     }
 
-    /** The offsets that only the source has. */
+    /** The number of offsets that only the source has, or -1 if unknown. */
     public long lag() {
         return endOffset < 0 || sourceEndOffset < 0 ? -1 : Math.max(0, sourceEndOffset - endOffset);
     }

@@ -25,7 +25,7 @@ public record MirrorSelection(
 
     public static final MirrorSelection ALL = ofTopics();
 
-    /** What can be left out as a whole. The names are stored. */
+    /** The parts that a mirror can skip entirely. The names are stored, so they must not change. */
     public enum Part {
         ACLS,
         QUOTAS,
@@ -36,7 +36,7 @@ public record MirrorSelection(
         /** Needs {@code metadata.version} 9. New copies keep all their records. */
         TOPIC_CONFIGS;
 
-        /** As {@code --skip} takes it. */
+        /** The name that {@code --skip} accepts. */
         public String optionName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -55,7 +55,7 @@ public record MirrorSelection(
         skipped = SortedCopy.setOf(skipped);
     }
 
-    /** Everything, but only the topics that match. */
+    /** Selects the topics that match these patterns, and everything else that a mirror copies. */
     public static MirrorSelection ofTopics(String... patterns) {
         return new MirrorSelection(
                 List.of(patterns), List.of(), List.of(), List.of(), Set.of(), false, 0);
@@ -66,7 +66,7 @@ public record MirrorSelection(
                 topics, excludedTopics, groups, excludedGroups, skipped, keepDeleted, rate);
     }
 
-    /** Those of all four filters. */
+    /** The patterns of all four filters. */
     public List<String> patterns() {
         return Stream.of(topics, excludedTopics, groups, excludedGroups)
                 .flatMap(List::stream)

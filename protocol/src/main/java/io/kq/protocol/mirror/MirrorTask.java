@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The progress or the result of a {@link MirrorCommand}.
  *
- * @param summary for a person: what it is doing, or has done
- * @param completed of {@code total} offsets, during a comparison
- * @param differences what differs from the source, or will not arrive
- * @param partitions those that a cutover has made writable
+ * @param summary a human-readable description of what the task is doing or has done
+ * @param completed during a comparison, how many of the {@code total} offsets are done
+ * @param differences what differs from the source, or will not be copied
+ * @param partitions the partitions that a cutover has made writable
  * @param unchecked what could not be compared
  */
 public record MirrorTask(

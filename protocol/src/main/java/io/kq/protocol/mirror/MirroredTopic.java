@@ -27,7 +27,7 @@ public record MirroredTopic(
         List<Long> cutoverOffsets)
         implements MirrorFact {
 
-    /** The names are stored. */
+    /** The state of a mirrored topic. The names are stored, so they must not change. */
     public enum State {
         MIRRORING,
         /** Nothing is appended, so that the log ends can be compared with the source's. */
