@@ -3,10 +3,10 @@ package io.kq.protocol.quota;
 import java.math.BigDecimal;
 
 /**
- * One quota that was set.
+ * A quota that is set for an entity.
  *
  * @param name a {@link QuotaKind#key}, or one that only newer versions know
- * @param value on each node, in the {@linkplain QuotaKind#unit unit} of its kind
+ * @param value the limit per node, in the {@linkplain QuotaKind#unit unit} of its kind
  */
 public record Quota(QuotaEntity entity, String name, double value) {
 
@@ -25,7 +25,7 @@ public record Quota(QuotaEntity entity, String name, double value) {
         return text(value);
     }
 
-    /** The same for any value. */
+    /** Formats any value as {@link #valueText} does. */
     public static String text(double value) {
         if (isWhole(value)) {
             return Long.toString((long) value);

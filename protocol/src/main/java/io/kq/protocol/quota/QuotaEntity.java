@@ -4,22 +4,22 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Whose quota it is: a user's, a client id's, or that of a client id of a user. In place of a name
- * {@link #DEFAULT} means each that has no quota of its own.
+ * The clients that a quota applies to: a user, a client id, or a user's client id. In place of a
+ * name, {@link #DEFAULT} stands for every user or client id that has no quota of its own.
  *
- * @param user a principal's name, without its type; empty: any
- * @param clientId what clients call themselves; empty: any
+ * @param user a principal's name, without its type; if empty, any user
+ * @param clientId a {@code client.id}; if empty, any client id
  */
 public record QuotaEntity(Optional<String> user, Optional<String> clientId)
         implements Comparable<QuotaEntity> {
 
-    /** Nobody's name. */
+    /** The name of the default entity. */
     public static final String DEFAULT = "";
 
-    /** Of a user's name, and of a client id. */
+    /** The maximum length of a user name or client id. */
     public static final int NAME_MAX = 255;
 
-    /** Those without a part come first. */
+    /** Sorts an absent part first. */
     private static final Comparator<Optional<String>> PART =
             Comparator.<Optional<String>, Boolean>comparing(Optional::isPresent)
                     .thenComparing(part -> part.orElse(""));
@@ -28,7 +28,7 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
             Comparator.comparing(QuotaEntity::user, PART)
                     .thenComparing(QuotaEntity::clientId, PART);
 
-    /** What is wrong with it, for a person; empty: nothing. */
+    /** Returns a human-readable reason why this entity is invalid, or empty if it is valid. */
     public Optional<String> problem() {
         if (user.isEmpty() && clientId.isEmpty()) {
             return Optional.of("a quota must apply to a user, a client id, or both");
@@ -51,7 +51,10 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
         return ORDER.compare(this, other);
     }
 
-    /** Kafka's words: {@code user-principal 'alice', client-id 'app'}, {@code the default ...}. */
+    /**
+     * Formats the entity as Kafka's tools do, for example {@code user-principal 'alice', client-id
+     * 'app'} or {@code the default client-id}.
+     */
     @Override
     public String toString() {
         String ofUser = user.map(name -> words("user-principal", name)).orElse("");

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** What a quota limits on each node. Kafka's names. */
+/** The kinds of quotas, with Kafka's names. Each is enforced per node. */
 public enum QuotaKind {
     PRODUCER_BYTE_RATE("producer_byte_rate", "bytes per second"),
     CONSUMER_BYTE_RATE("consumer_byte_rate", "bytes per second"),
@@ -24,7 +24,7 @@ public enum QuotaKind {
         this.unit = unit;
     }
 
-    /** What its values count, for people. */
+    /** The human-readable unit of its values. */
     public String unit() {
         return unit;
     }
@@ -39,15 +39,16 @@ public enum QuotaKind {
         return Arrays.stream(values()).filter(kind -> kind.key.equals(key)).findFirst();
     }
 
-    /** As configs and records name it. */
+    /** The name in configs and metadata records, such as {@code producer_byte_rate}. */
     public String key() {
         return key;
     }
 
     /**
-     * The kind of this name.
+     * Returns the kind with this name.
      *
-     * @throws RejectedException UNKNOWN_CONFIG (metadata suggestion)
+     * @throws RejectedException UNKNOWN_CONFIG, with the metadata {@code suggestion} if a similar
+     *     name exists
      */
     public static QuotaKind require(String key) {
         Optional<QuotaKind> known = find(key);

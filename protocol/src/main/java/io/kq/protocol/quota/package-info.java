@@ -1,7 +1,7 @@
 /**
- * How much clients may write and read, in Kafka's words. Entry type: {@link
- * io.kq.protocol.quota.QuotaEntity}, whose quota it is. Immutable values, any thread. May call
- * {@code io.kq.protocol}.
+ * Client quotas, with Kafka's model and names. A {@link io.kq.protocol.quota.QuotaEntity} selects
+ * the clients that a quota applies to. The types are immutable and thread-safe. May import {@code
+ * io.kq.protocol}.
  */
 @NullMarked
 package io.kq.protocol.quota;
