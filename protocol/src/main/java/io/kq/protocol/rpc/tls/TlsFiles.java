@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The PEM files that one end of TLS connections goes by. A client's may also be PKCS #12 or JKS
+ * The PEM files that configure TLS for a client or node. A client may also use PKCS #12 or JKS
  * files.
  *
- * @param authorities certificates of those who issue the other end's, or {@link #SYSTEM_TRUST}
- * @param own what this end shows; empty: nothing, which only a client may
+ * @param authorities the CA certificates with which to verify the peer, or {@link #SYSTEM_TRUST}
+ * @param own the certificate and key to present; only a client may leave it empty
  * @param secrets the passwords of a client's files
  */
 public record TlsFiles(Path authorities, Optional<Own> own, TlsSecrets secrets) {
@@ -30,9 +30,10 @@ public record TlsFiles(Path authorities, Optional<Own> own, TlsSecrets secrets) 
     }
 
     /**
-     * What this end shows.
+     * The certificate chain and private key to present to the peer.
      *
-     * @param certificates its own first, then those up to an authority
+     * @param certificates the chain, starting with this side's own certificate and leading up to a
+     *     CA
      * @param key its unencrypted private key (PKCS #8, PKCS #1 or SEC 1); may be the same file
      */
     public record Own(Path certificates, Path key) {}

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What a client needs to open its {@link TlsFiles}. An empty password means that there is none.
+ * The passwords that a client needs to open its {@link TlsFiles}. An empty password means that
+ * there is none.
  *
- * @param trustStorePassword of a PKCS #12 or JKS file of CA certificates
- * @param keyStorePassword of such a file with the client's key
- * @param keyPassword of the key in that file if it differs, or of an encrypted PKCS #8 key
- * @param inline PEM text that stands in for a file; the path then only names it in messages
+ * @param trustStorePassword the password of a PKCS #12 or JKS file of CA certificates
+ * @param keyStorePassword the password of such a file with the client's key
+ * @param keyPassword the password of the key in that file if it differs, or of an encrypted PKCS #8
+ *     key
+ * @param inline PEM text to use instead of a file; the path then only names it in messages
  */
 public record TlsSecrets(
         String trustStorePassword,
@@ -33,7 +35,7 @@ public record TlsSecrets(
         return text == null ? TextFile.readBytes(file, TextFile.BYTES_MAX) : text.getBytes(UTF_8);
     }
 
-    /** Never a secret. */
+    /** Omits the secrets. */
     @Override
     public String toString() {
         return equals(NONE) ? "none" : "[hidden]";
