@@ -3,7 +3,7 @@ package io.kq.protocol.schema;
 /**
  * The settings of a subject, or the global ones.
  *
- * @param own what is set at this level
- * @param effective what applies; every part is present
+ * @param own the settings made at this level
+ * @param effective the settings in effect, with every part present
  */
 public record ConfigView(SubjectConfig own, SubjectConfig effective) {}

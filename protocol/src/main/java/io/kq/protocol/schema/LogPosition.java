@@ -3,10 +3,10 @@ package io.kq.protocol.schema;
 import java.util.UUID;
 
 /**
- * How far a reader has come in the registry's topic.
+ * A reader's position in the registry's topic.
  *
- * @param offset of the next record
- * @param lastEpoch the leader epoch of the record before it; -1: none
+ * @param offset the offset of the next record
+ * @param lastEpoch the leader epoch of the previous record, or -1 if there is none
  */
 public record LogPosition(UUID topicId, long offset, int lastEpoch) {
 

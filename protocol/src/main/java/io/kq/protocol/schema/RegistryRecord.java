@@ -4,9 +4,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One fact of the registry, as its topic and a backup hold it. A record replaces the previous one
+ * One entry of the registry, as its topic and a backup store it. A record replaces the previous one
  * with the same key. No key is ever removed, so a reader of the compacted topic cannot miss a
- * deletion, and an id stays taken.
+ * deletion, and an id is never reused.
  */
 public sealed interface RegistryRecord {
 
