@@ -21,7 +21,7 @@ public record PasswordFile(
         }
     }
 
-    /** Without TLS it is sent only to this machine. */
+    /** Creates a password that, without TLS, is sent only to the local machine. */
     public PasswordFile(String user, Path file, Optional<String> inline) {
         this(user, file, inline, false);
     }
@@ -31,7 +31,7 @@ public record PasswordFile(
         this(user, file, Optional.empty());
     }
 
-    /** Never the password. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return user + " with the password in " + file;

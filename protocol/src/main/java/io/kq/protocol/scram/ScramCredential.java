@@ -15,8 +15,9 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What verifies a password (RFC 5802, section 3). It is not enough to log in with, but it lets its
- * holder guess the password offline, so it is never logged. Arrays are copied in and out.
+ * A SCRAM credential, which verifies a password (RFC 5802, section 3). It is not enough to log in
+ * with, but it allows offline guessing of the password, so it is never logged. Arrays are copied in
+ * and out.
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ScramCredential(
@@ -122,7 +123,7 @@ public record ScramCredential(
                 storedKey, ofSaltedPassword(mechanism, iterations, salt, salted).storedKey);
     }
 
-    /** Why a cluster would not accept it; empty: it would. */
+    /** Returns why a cluster would reject this credential, or empty if it is valid. */
     public Optional<String> problem() {
         if (salt.length == 0 || salt.length > SALT_BYTES_MAX) {
             return Optional.of("a salt must be 1 to " + SALT_BYTES_MAX + " bytes long");
@@ -180,7 +181,7 @@ public record ScramCredential(
         return Objects.hash(mechanism.saslName(), iterations, Arrays.hashCode(salt));
     }
 
-    /** Without the salt and the keys. */
+    /** Omits the salt and the keys. */
     @Override
     public String toString() {
         return mechanism.saslName() + "=iterations=" + iterations;

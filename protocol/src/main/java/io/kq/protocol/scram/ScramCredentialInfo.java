@@ -1,4 +1,4 @@
 package io.kq.protocol.scram;
 
-/** What may be shown of a user's credential. */
+/** The parts of a user's credential that are not secret. */
 public record ScramCredentialInfo(String user, ScramMechanism mechanism, int iterations) {}
