@@ -32,10 +32,10 @@ final class AbortedIndex {
     /**
      * The transactions at the end of a sealed segment.
      *
-     * @param cutCount the log's truncation counter when they were read. A truncation can make the
+     * @param truncationCounter the log's truncation counter when they were read. A truncation can make the
      *     segment active again, which invalidates the entry.
      */
-    private record Cached(int cutCount, SoftReference<TransactionSnapshot> transactions) {}
+    private record Cached(int truncationCounter, SoftReference<TransactionSnapshot> transactions) {}
 
     AbortedIndex(LogContents contents, LogProducers producers, LogSyncer syncer) {
         this.contents = contents;
@@ -85,12 +85,12 @@ final class AbortedIndex {
      */
     void sealed(Segment segment, TransactionSnapshot atEnd) {
         if (producers.hasTransactions()) {
-            putInCache(segment, contents.cutCount(), atEnd);
+            putInCache(segment, contents.truncationCounter(), atEnd);
         }
     }
 
     private TransactionSnapshot sealed(List<Segment> all, int index) throws IOException {
-        int truncationsAtStart = contents.cutCount();
+        int truncationsAtStart = contents.truncationCounter();
         Segment segment = all.get(index);
         Optional<TransactionSnapshot> known = cached(segment);
         if (known.isPresent()) {
@@ -130,7 +130,7 @@ final class AbortedIndex {
 
     private synchronized Optional<TransactionSnapshot> cached(Segment segment) {
         return Optional.ofNullable(cache == null ? null : cache.get(segment))
-                .filter(cached -> cached.cutCount() == contents.cutCount())
+                .filter(cached -> cached.truncationCounter() == contents.truncationCounter())
                 .map(cached -> cached.transactions().get());
     }
 

@@ -62,7 +62,7 @@ final class DirectoryLogStore implements LogStore {
     private final StoreLayout layout;
     private final DirectoryLock lock;
     private final StoreServices services;
-    private final CheckpointBook checkpoints;
+    private final LogCheckpoints checkpoints;
     private final SpareSpace spare;
     private final PartitionRemoval removal;
     private final DamagedCopies damaged;
@@ -98,7 +98,7 @@ final class DirectoryLogStore implements LogStore {
         this.damaged = new DamagedCopies(layout);
         this.strays = new StrayLogs(layout);
         present.addAll(layout.listPartitions());
-        this.checkpoints = CheckpointBook.open(layout, parts.files(), !present.isEmpty());
+        this.checkpoints = LogCheckpoints.open(layout, parts.files(), !present.isEmpty());
         this.spare = new SpareSpace(layout.root(), parts.files());
         spare.keep(checkpoints.sizeBytes());
         Housekeeping housekeeping =
@@ -297,7 +297,7 @@ final class DirectoryLogStore implements LogStore {
         partitions.forEach(partition -> indexIds.put(partition, abandon(partition)));
         // Index rows are deleted in the background, which would also hit a new log with the same
         // id.
-        indexIds.values().forEach(ids::neverAgain);
+        indexIds.values().forEach(ids::retireId);
         forget(partitions);
         Map<Path, Integer> renamed = new HashMap<>();
         RejectedException failure = null;
@@ -398,7 +398,7 @@ final class DirectoryLogStore implements LogStore {
     }
 
     /** Reports what placement needs. Omits segment counts and sizes, which visit every log. */
-    DirectoryReport reportOfPlace() {
+    DirectoryReport placementReport() {
         return report(0, 0);
     }
 

@@ -66,7 +66,7 @@ final class GuardedReads {
 
     /** Runs a read and returns its result. Failures are thrown as {@link RejectedException}. */
     <T> T looking(Look<T> read) {
-        int truncationsNow = contents.cutCount();
+        int truncationsNow = contents.truncationCounter();
         DamageHandler damages = damage -> damaged(damage, truncationsNow);
         while (true) {
             SegmentList seen = contents.segments();
@@ -102,7 +102,7 @@ final class GuardedReads {
 
     /** Reports corruption for a caller that excludes truncation while it reads. */
     RejectedException damaged(Damage damage) {
-        return damaged(damage, contents.cutCount());
+        return damaged(damage, contents.truncationCounter());
     }
 
     /**
@@ -114,7 +114,7 @@ final class GuardedReads {
         if (closed != null) {
             return closed;
         }
-        if (contents.cutCount() != truncationsAtStart || contents.isBeingCut()) {
+        if (contents.truncationCounter() != truncationsAtStart || contents.isBeingTruncated()) {
             return new RejectedException(
                     ErrorCode.STORAGE_FAULT,
                     "the log of " + partition + " was truncated while it was read");

@@ -33,14 +33,14 @@ final class IndexIds {
     /** Returns an id above that of every partition in the directory and of every index row. */
     synchronized int newId() throws IOException {
         if (!loaded) {
-            neverAgain(Math.max(index.largestId(), largestId()));
+            retireId(Math.max(index.largestId(), largestId()));
             loaded = true;
         }
         return next++;
     }
 
     /** Ensures that no new partition gets this id. */
-    synchronized void neverAgain(int indexId) {
+    synchronized void retireId(int indexId) {
         next = Math.max(next, indexId + 1);
     }
 

@@ -125,7 +125,7 @@ final class LogCompactor {
                                         ? writer.rollAt(end, nowMillis)
                                         : Optional.empty();
                         if (roll.isPresent()) {
-                            syncer.syncAndKeep(roll.get());
+                            syncer.syncAndSnapshot(roll.get());
                         }
                     });
         } catch (IOException e) {
@@ -137,7 +137,7 @@ final class LogCompactor {
     synchronized Optional<CompactionReport> compact(
             CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis)
             throws IOException {
-        int truncationsAtStart = contents.cutCount();
+        int truncationsAtStart = contents.truncationCounter();
         rollActiveIfDue(policy, upperBound, nowMillis);
         Optional<DirtyRange> range = sealedRange(policy, upperBound, nowMillis);
         if (range.isEmpty()) {
@@ -155,7 +155,7 @@ final class LogCompactor {
         if (report.toOffset() > report.fromOffset()) {
             syncer.exclusively(
                     () -> {
-                        if (contents.cutCount() == truncationsAtStart) {
+                        if (contents.truncationCounter() == truncationsAtStart) {
                             contents.compactedTo(report.toOffset());
                         }
                     });
@@ -302,7 +302,7 @@ final class LogCompactor {
 
         @Override
         public boolean isCurrent() {
-            return contents.cutCount() == truncationsAtStart && writer.isOpen();
+            return contents.truncationCounter() == truncationsAtStart && writer.isOpen();
         }
 
         @Override

@@ -192,7 +192,7 @@ final class LogDirectories implements LogStore {
     private DirectoryReport reportWithPending(DirectoryLogStore store) {
         while (true) {
             long pendingCount = pendingCount(store);
-            DirectoryReport report = store.reportOfPlace();
+            DirectoryReport report = store.placementReport();
             // A log that was created in between would be counted twice, so retry.
             if (pendingCount == pendingCount(store)) {
                 return report.withPartitions(report.partitionCount() + (int) pendingCount);

@@ -91,7 +91,7 @@ final class LogHead {
         try {
             checkpointing.write();
         } catch (IOException e) {
-            syncer.beginsWhere(before);
+            syncer.restoreCheckpoint(before);
             throw e;
         }
         syncer.reached(startOffset);
@@ -169,7 +169,7 @@ final class LogHead {
         try {
             Optional<LogWriter.Roll> roll = writer.rollAt(tail.endOffset(), nowMillis);
             if (roll.isPresent()) {
-                syncer.syncAndKeep(roll.get());
+                syncer.syncAndSnapshot(roll.get());
             }
             return roll.isPresent();
         } catch (RejectedException e) {
@@ -184,7 +184,7 @@ final class LogHead {
      */
     private int limitByProducerSnapshot(SegmentList segments, int wanted) throws IOException {
         int count = wanted;
-        while (count > 0 && !syncer.keepsProducersAt(segments.all().get(count).baseOffset())) {
+        while (count > 0 && !syncer.hasProducerSnapshotAt(segments.all().get(count).baseOffset())) {
             count--;
         }
         return count;

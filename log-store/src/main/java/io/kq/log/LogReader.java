@@ -19,7 +19,7 @@ import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.FileSlice;
-import io.kq.log.slice.KeptSlice;
+import io.kq.log.slice.TailBufferSlice;
 import io.kq.log.slice.LogSlice;
 import io.kq.log.slice.SliceMemory;
 import io.kq.protocol.ErrorCode;
@@ -63,7 +63,7 @@ final class LogReader implements IndexedLog {
     }
 
     @Override
-    public void indexWasLost() {
+    public void requestIndexRebuild() {
         scheduleIndexRebuild.run();
     }
 
@@ -102,7 +102,7 @@ final class LogReader implements IndexedLog {
             LogSlice slice = null;
             try {
                 BatchRange range = segment.findRecent(fromOffset, bound, maxBytes);
-                slice = KeptSlice.find(contents.recentBytes(), tail, segment, range);
+                slice = TailBufferSlice.find(contents.recentBytes(), tail, segment, range);
                 if (slice != null) {
                     return slice;
                 }

@@ -95,9 +95,9 @@ public final class LogScan {
 
     /** Returns the segment to check next, or null while there is nothing to read. */
     private @Nullable Segment seek() {
-        int truncationsNow = contents.cutCount();
+        int truncationsNow = contents.truncationCounter();
         SegmentList segments = contents.segments();
-        if (isDone() || segments.isEmpty() || contents.isBeingCut()) {
+        if (isDone() || segments.isEmpty() || contents.isBeingTruncated()) {
             return null;
         }
         Segment found = segments.all().get(Math.max(0, segments.floorIndex(firstUnchecked())));
@@ -111,7 +111,7 @@ public final class LogScan {
 
     private boolean isUnchanged(Segment checked) {
         return isInService()
-                && contents.cutCount() == truncationsAtSeek
+                && contents.truncationCounter() == truncationsAtSeek
                 && contents.segments().all().contains(checked);
     }
 

@@ -78,7 +78,7 @@ final class LogSyncer {
                 recovered.segments().isEmpty() ? 0 : recovered.segments().last().startedMillis();
         this.durable = checkpointAt(recovered.durable(), started, hadProducers(recovered));
         this.flusher = services.housekeeping().nextFlusher();
-        this.backlog = services.writeBehind().backlog(this::syncForNobody);
+        this.backlog = services.writeBehind().backlog(this::syncAndLogFailure);
     }
 
     /**
@@ -144,7 +144,7 @@ final class LogSyncer {
     }
 
     /** Runs a {@link #sync} that no request waits for, and logs its failure. */
-    void syncForNobody() {
+    void syncAndLogFailure() {
         try {
             sync();
         } catch (RejectedException failure) {
@@ -220,7 +220,7 @@ final class LogSyncer {
      * Syncs, then writes the producer snapshot for the start of a new segment, unless that segment
      * has been removed meanwhile.
      */
-    void syncAndKeep(LogWriter.Roll roll) throws IOException {
+    void syncAndSnapshot(LogWriter.Roll roll) throws IOException {
         lock.lock();
         try {
             sync();
@@ -268,7 +268,7 @@ final class LogSyncer {
      * which would be wrong for the batches that get those offsets next. Then syncs the directory,
      * because {@link #lowerTo} makes the recovery point name a segment, which must survive a crash.
      */
-    void prepareCut(long endOffset) throws IOException {
+    void prepareTruncation(long endOffset) throws IOException {
         long first = contents.segments().all().get(0).baseOffset();
         snapshots.deleteAbove(Math.max(first, endOffset - 1));
         syncDirectory();
@@ -279,7 +279,7 @@ final class LogSyncer {
      * truncated batch in front of a new one whose offset and epoch fit, forming a log that never
      * existed.
      */
-    void makeCutDurable(Segment last) throws IOException {
+    void syncTruncation(Segment last) throws IOException {
         last.sync();
         syncDirectory();
     }
@@ -318,7 +318,7 @@ final class LogSyncer {
     }
 
     /** Undoes {@link #beginsAt} after the checkpoint failed. The caller holds the sync lock. */
-    void beginsWhere(PartitionCheckpoint before) {
+    void restoreCheckpoint(PartitionCheckpoint before) {
         durable = before;
     }
 
@@ -338,7 +338,7 @@ final class LogSyncer {
     /**
      * Whether there is a producer snapshot at a segment's start. The caller holds the sync lock.
      */
-    boolean keepsProducersAt(long segmentBaseOffset) throws IOException {
+    boolean hasProducerSnapshotAt(long segmentBaseOffset) throws IOException {
         return snapshots.read(segmentBaseOffset).isPresent();
     }
 

@@ -46,7 +46,7 @@ record LogTruncation(
                 remaining.last().path());
         LogRecovery replayer =
                 new LogRecovery(services.openFiles(), directory, services.clock().epochMillis());
-        syncer.prepareCut(end);
+        syncer.prepareTruncation(end);
         Segment replayStart = replayer.replayFrom(remaining);
         // The log start may be inside a placeholder that is removed whole. No record reappears.
         contents.logStartOffset(Math.min(contents.logStartOffset(), end));
@@ -57,11 +57,11 @@ record LogTruncation(
                         "the log was truncated at " + end + " before the data was flushed"));
         contents.compactedTo(Math.min(contents.compactedTo(), end));
         checkpointing.write();
-        contents.cutBegins();
+        contents.onTruncationStart();
         truncateFiles(segments, kept, point);
-        syncer.makeCutDurable(remaining.last());
+        syncer.syncTruncation(remaining.last());
         contents.segments(remaining);
-        contents.cutEnds();
+        contents.onTruncationEnd();
         RecoveredLog replayed =
                 replayer.replay(remaining, replayStart, end, contents.tail().maxTimestampMillis());
         contents.tail(replayed.tail());

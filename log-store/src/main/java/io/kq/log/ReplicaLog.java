@@ -420,7 +420,7 @@ final class ReplicaLog implements PartitionLog {
     /** Brings the index up to the log end. Runs on the background thread. */
     void drainIndex() {
         indexQueued.set(false);
-        services.indexStore().renewIfBroken();
+        services.indexStore().reopenIfBroken();
         if (closedError != null) {
             return;
         }
@@ -447,7 +447,7 @@ final class ReplicaLog implements PartitionLog {
         }
         writer.producers()
                 .expire(services.clock().epochMillis(), services.config().producerExpiry());
-        syncer.syncForNobody();
+        syncer.syncAndLogFailure();
     }
 
     private void snapshotProducers(LogWriter.Roll roll) {
@@ -455,7 +455,7 @@ final class ReplicaLog implements PartitionLog {
             return;
         }
         try {
-            syncer.syncAndKeep(roll);
+            syncer.syncAndSnapshot(roll);
         } catch (IOException e) {
             services.disk().failed(StorageFaultException.of("write to", directory, e));
         } catch (RejectedException failure) {

@@ -38,7 +38,7 @@ final class ReplicaTiering implements LogTiering {
 
     /** The producer state before the batch at a position in a segment. */
     private record ReplayPoint(
-            Segment segment, int cutCount, long position, ProducerSnapshot producers) {}
+            Segment segment, int truncationCounter, long position, ProducerSnapshot producers) {}
 
     ReplicaTiering(
             LogContents contents,
@@ -80,7 +80,7 @@ final class ReplicaTiering implements LogTiering {
     }
 
     private Optional<ProducerTable> replay(long offset) throws IOException {
-        int truncationsAtStart = contents.cutCount();
+        int truncationsAtStart = contents.truncationCounter();
         SegmentList segments = contents.segments();
         int target = segments.floorIndex(offset);
         if (target < 0 || offset > contents.tail().endOffset()) {
@@ -115,7 +115,7 @@ final class ReplicaTiering implements LogTiering {
         ReplayPoint cached = last.get();
         if (cached != null
                 && cached.segment().equals(segment)
-                && cached.cutCount() == truncationsAtStart
+                && cached.truncationCounter() == truncationsAtStart
                 && cached.producers().offset() <= offset) {
             return Optional.of(cached);
         }
@@ -162,7 +162,7 @@ final class ReplicaTiering implements LogTiering {
             segment.file().unpin();
         }
         table.onSegmentStart(reached);
-        return new ReplayPoint(segment, from.cutCount(), position, table.snapshot(reached));
+        return new ReplayPoint(segment, from.truncationCounter(), position, table.snapshot(reached));
     }
 
     @Override

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.log.segment.BatchRange;
-import io.kq.log.segment.KeptBytes;
+import io.kq.log.segment.TailBuffer;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RecentBytes;
 import io.kq.log.segment.StampedBatch;
 import io.kq.log.segment.TailMemory;
-import io.kq.log.slice.KeptSlice;
+import io.kq.log.slice.TailBufferSlice;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -53,7 +53,7 @@ class RecentBytesTest {
 
     private boolean isNewestInMemory() {
         try (LogSlice slice = readNewest()) {
-            return slice instanceof KeptSlice;
+            return slice instanceof TailBufferSlice;
         }
     }
 
@@ -102,7 +102,7 @@ class RecentBytesTest {
         assertThat(one.find(end, 0, range)).isNull();
         assertThat(other.find(end, 0, range)).isNull();
         one.add(begin, StampedBatch.asSent(batch));
-        KeptBytes held = Objects.requireNonNull(one.find(end, 0, range));
+        TailBuffer held = Objects.requireNonNull(one.find(end, 0, range));
         other.add(begin, StampedBatch.asSent(batch));
         assertThat(other.find(end, 0, range)).as("no memory is left").isNull();
         assertThat(held.at(0, size)).isEqualTo(batch.toContiguous());

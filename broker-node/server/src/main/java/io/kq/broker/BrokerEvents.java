@@ -22,6 +22,6 @@ record BrokerEvents(NodeHealth health, PartitionRegistry partitions, LeaderStrea
 
     @Override
     public void onOutOfTouch(boolean outOfTouch) {
-        partitions.controllerReach(outOfTouch);
+        partitions.updateControllerLost(outOfTouch);
     }
 }

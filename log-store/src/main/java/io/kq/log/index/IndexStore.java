@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * log: a crash loses the rows since the last flush, and they are rebuilt from the segments.
  *
  * <p>A RocksDB error never reaches the caller. A database that cannot be opened is recreated, and
- * after an error in an open one, lookups find nothing until {@link #renewIfBroken}. Thread-safe;
+ * after an error in an open one, lookups find nothing until {@link #reopenIfBroken}. Thread-safe;
  * methods block.
  */
 public final class IndexStore implements AutoCloseable {
@@ -94,7 +94,7 @@ public final class IndexStore implements AutoCloseable {
     }
 
     /** Reopens or recreates the database if it has failed. Runs on the background thread. */
-    public void renewIfBroken() {
+    public void reopenIfBroken() {
         if (closed || isUsable()) {
             return;
         }

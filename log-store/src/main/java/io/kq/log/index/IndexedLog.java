@@ -24,7 +24,7 @@ public interface IndexedLog {
     /**
      * Schedules a {@link PartitionIndex#drain} to rebuild discarded or stale rows. Does not block.
      */
-    void indexWasLost();
+    void requestIndexRebuild();
 
     /** Base offset of the oldest segment. */
     long firstSegmentOffset();

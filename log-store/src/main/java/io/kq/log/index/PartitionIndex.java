@@ -427,7 +427,7 @@ public final class PartitionIndex {
         rebuildTo = log.tail().endOffset();
         validatedGeneration = generation;
         if (rebuildTo > nothing.offset()) {
-            log.indexWasLost();
+            log.requestIndexRebuild();
         }
         return nothing;
     }
@@ -468,7 +468,7 @@ public final class PartitionIndex {
         Optional<ReplacedRange> replaced = log.replacementOf(entry);
         if (replaced.isPresent()) {
             outdated.add(replaced.get());
-            log.indexWasLost();
+            log.requestIndexRebuild();
             return null;
         }
         if (writeLock.tryLock()) {

@@ -64,7 +64,7 @@ public final class DirectReads {
      * @return the bytes, fewer than {@code sizeBytes} if the file ends first
      */
     public ByteBuffer read(
-            SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
+            SegmentFile file, LogFile open, AlignedBuffer memory, long position, int sizeBytes)
             throws IOException {
         ByteBuffer target = memory.room(position, sizeBytes);
         boolean eligible =
@@ -82,10 +82,10 @@ public final class DirectReads {
 
     /** Reads the whole range directly, or returns false so that the caller uses the page cache. */
     private boolean readBlocks(
-            SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
+            SegmentFile file, LogFile open, AlignedBuffer memory, long position, int sizeBytes)
             throws IOException {
         int block = blockBytes(file);
-        if (block > PieceMemory.BLOCK_BYTES_MAX) {
+        if (block > AlignedBuffer.BLOCK_BYTES_MAX) {
             return disableDirectIo(file, "blocks of " + block + " bytes");
         }
         long start = position - position % block;

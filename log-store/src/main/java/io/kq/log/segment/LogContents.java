@@ -33,7 +33,7 @@ public final class LogContents {
      * seqlock, so it is odd during one. Invalid bytes that are read during a truncation are not
      * corruption.
      */
-    private volatile int cutCount;
+    private volatile int truncationCounter;
 
     private final RecentBytes recentBytes;
 
@@ -108,25 +108,25 @@ public final class LogContents {
     }
 
     /** The truncation counter. A changed value means that the log was truncated in between. */
-    public int cutCount() {
-        return cutCount;
+    public int truncationCounter() {
+        return truncationCounter;
     }
 
     /** Whether a truncation is in progress, so that the files may not match the segment list. */
-    public boolean isBeingCut() {
-        return cutCount % 2 != 0;
+    public boolean isBeingTruncated() {
+        return truncationCounter % 2 != 0;
     }
 
     /** Marks the start of a truncation. The caller holds the append lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one writer at a time
-    public void cutBegins() {
-        cutCount++;
+    public void onTruncationStart() {
+        truncationCounter++;
         recentBytes.clear();
     }
 
     /** Marks that the segment list matches the files again. The caller holds the append lock. */
     @SuppressWarnings("NonAtomicVolatileUpdate") // one writer at a time
-    public void cutEnds() {
-        cutCount++;
+    public void onTruncationEnd() {
+        truncationCounter++;
     }
 }

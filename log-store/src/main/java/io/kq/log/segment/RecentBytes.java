@@ -18,8 +18,8 @@ public final class RecentBytes {
     private final TailMemory memory;
 
     private volatile boolean hasReaders;
-    private volatile @Nullable KeptBytes newest;
-    private volatile @Nullable KeptBytes previous;
+    private volatile @Nullable TailBuffer newest;
+    private volatile @Nullable TailBuffer previous;
 
     public RecentBytes(TailMemory memory) {
         this.memory = memory;
@@ -42,7 +42,7 @@ public final class RecentBytes {
         if (!hasReaders) {
             return;
         }
-        KeptBytes last = newest;
+        TailBuffer last = newest;
         if (last != null && last.add(tail, batch)) {
             return;
         }
@@ -53,7 +53,7 @@ public final class RecentBytes {
         }
         memory.end(previous);
         boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
-        KeptBytes next = fits ? memory.begin(tail) : null;
+        TailBuffer next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {
             next = null; // The pool has already evicted the buffer.
         }
@@ -67,17 +67,17 @@ public final class RecentBytes {
      *
      * @param tail the end of the log; it may be slightly stale
      */
-    public @Nullable KeptBytes find(LogTail tail, long segmentBaseOffset, BatchRange range) {
+    public @Nullable TailBuffer find(LogTail tail, long segmentBaseOffset, BatchRange range) {
         if (segmentBaseOffset != tail.segmentBaseOffset()
                 || tail.positionBytes() - range.position() > NEAR_BYTES) {
             return null;
         }
         hasReaders = true;
-        KeptBytes last = newest;
+        TailBuffer last = newest;
         if (last != null && last.holdFor(segmentBaseOffset, range)) {
             return last;
         }
-        KeptBytes older = previous;
+        TailBuffer older = previous;
         return older != null && older.holdFor(segmentBaseOffset, range) ? older : null;
     }
 

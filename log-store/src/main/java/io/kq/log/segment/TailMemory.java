@@ -16,7 +16,7 @@ public final class TailMemory {
 
     private int buffersMax;
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
-    private final Deque<KeptBytes> inUse = new ArrayDeque<>();
+    private final Deque<TailBuffer> inUse = new ArrayDeque<>();
     private int allocatedCount;
 
     /** Creates a pool, without allocating yet. */
@@ -27,7 +27,7 @@ public final class TailMemory {
     /**
      * Returns an empty buffer for the batches from {@code tail} on, or null if none can be freed.
      */
-    synchronized @Nullable KeptBytes begin(LogTail tail) {
+    synchronized @Nullable TailBuffer begin(LogTail tail) {
         if (free.isEmpty() && allocatedCount < buffersMax) {
             allocateBuffer();
         }
@@ -38,7 +38,7 @@ public final class TailMemory {
         if (bytes == null) {
             return null;
         }
-        KeptBytes piece = new KeptBytes(this, bytes, tail);
+        TailBuffer piece = new TailBuffer(this, bytes, tail);
         inUse.add(piece);
         return piece;
     }
@@ -53,7 +53,7 @@ public final class TailMemory {
     }
 
     /** Drops the pool's reference to a buffer that its log no longer needs. Readers keep theirs. */
-    synchronized void end(@Nullable KeptBytes piece) {
+    synchronized void end(@Nullable TailBuffer piece) {
         if (piece != null && inUse.remove(piece)) {
             piece.release();
         }

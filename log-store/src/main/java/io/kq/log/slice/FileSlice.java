@@ -2,7 +2,7 @@ package io.kq.log.slice;
 
 import io.kq.log.io.FileRange;
 import io.kq.log.io.LogFile;
-import io.kq.log.io.PieceMemory;
+import io.kq.log.io.AlignedBuffer;
 import io.kq.log.io.SegmentFile;
 import io.kq.log.recovery.Damage;
 import io.kq.log.recovery.DamageHandler;
@@ -40,7 +40,7 @@ public final class FileSlice implements LogSlice {
     private @Nullable ByteBuffer content;
 
     /** The pooled buffer for {@link #content}, which is returned when the slice is closed. */
-    private @Nullable PieceMemory pooled;
+    private @Nullable AlignedBuffer pooled;
 
     /**
      * Creates a slice that takes over one pin of {@code file}.
@@ -153,7 +153,7 @@ public final class FileSlice implements LogSlice {
     }
 
     private void checkInFile() throws IOException {
-        PieceMemory scratch =
+        AlignedBuffer scratch =
                 file.isReadThroughCache(range.position()) ? memory.take(CHECK_BYTES) : null;
         if (scratch == null) {
             readAndCheck(true);
@@ -227,7 +227,7 @@ public final class FileSlice implements LogSlice {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             unpin();
-            PieceMemory free = pooled;
+            AlignedBuffer free = pooled;
             content = null;
             if (free != null) {
                 memory.give(free);

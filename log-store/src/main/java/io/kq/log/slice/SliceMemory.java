@@ -2,7 +2,7 @@ package io.kq.log.slice;
 
 import io.kq.log.io.DirectReads;
 import io.kq.log.io.LogFile;
-import io.kq.log.io.PieceMemory;
+import io.kq.log.io.AlignedBuffer;
 import io.kq.log.io.SegmentFile;
 import io.kq.log.segment.TailMemory;
 import java.io.IOException;
@@ -23,7 +23,7 @@ public final class SliceMemory {
     private final boolean checksCachedSends;
 
     /** Used last in, first out, because the latest buffer may still be in the CPU caches. */
-    private final LinkedBlockingDeque<PieceMemory> free;
+    private final LinkedBlockingDeque<AlignedBuffer> free;
 
     private final ReentrantLock allocationLock = new ReentrantLock();
 
@@ -50,7 +50,7 @@ public final class SliceMemory {
     public SliceMemory(long bytesMax, DirectReads disk, boolean checksCachedSends) {
         this.checksCachedSends = checksCachedSends;
         this.disk = disk;
-        int count = (int) Math.min(Integer.MAX_VALUE, bytesMax / PieceMemory.BYTES_MAX);
+        int count = (int) Math.min(Integer.MAX_VALUE, bytesMax / AlignedBuffer.BYTES_MAX);
         this.free = new LinkedBlockingDeque<>(Math.max(1, count));
         this.unallocatedCount = count;
         this.tail = new TailMemory(bytesMax);
@@ -67,17 +67,17 @@ public final class SliceMemory {
 
     /** Reads a range that is probably not in the page cache. See {@link DirectReads#read}. */
     ByteBuffer read(
-            SegmentFile file, LogFile open, PieceMemory memory, long position, int sizeBytes)
+            SegmentFile file, LogFile open, AlignedBuffer memory, long position, int sizeBytes)
             throws IOException {
         return disk.read(file, open, memory, position, sizeBytes);
     }
 
     /** Takes a buffer from the pool. Returns null if the size is too large or none is available. */
-    @Nullable PieceMemory take(int sizeBytes) {
-        if (sizeBytes > PieceMemory.BYTES_MAX) {
+    @Nullable AlignedBuffer take(int sizeBytes) {
+        if (sizeBytes > AlignedBuffer.BYTES_MAX) {
             return null;
         }
-        PieceMemory pooled = free.pollFirst();
+        AlignedBuffer pooled = free.pollFirst();
         return pooled != null ? pooled : allocateMore();
     }
 
@@ -85,17 +85,17 @@ public final class SliceMemory {
      * Allocates more buffers. It does not wait for another thread's allocation, because the caller
      * may be an event loop.
      */
-    private @Nullable PieceMemory allocateMore() {
+    private @Nullable AlignedBuffer allocateMore() {
         if (!allocationLock.tryLock()) {
             return null;
         }
         try {
-            PieceMemory pooled = free.pollFirst();
+            AlignedBuffer pooled = free.pollFirst();
             if (pooled != null || unallocatedCount == 0) {
                 return pooled;
             }
-            List<PieceMemory> allocated =
-                    PieceMemory.make(Math.min(unallocatedCount, PieceMemory.TOGETHER_MAX));
+            List<AlignedBuffer> allocated =
+                    AlignedBuffer.make(Math.min(unallocatedCount, AlignedBuffer.TOGETHER_MAX));
             unallocatedCount -= allocated.size();
             free.addAll(allocated.subList(1, allocated.size()));
             return allocated.get(0);
@@ -107,7 +107,7 @@ public final class SliceMemory {
         }
     }
 
-    void give(PieceMemory memory) {
+    void give(AlignedBuffer memory) {
         boolean unused = free.offerFirst(memory);
     }
 }

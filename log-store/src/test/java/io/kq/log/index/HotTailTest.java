@@ -79,7 +79,7 @@ class HotTailTest {
         }
 
         @Override
-        public void indexWasLost() {}
+        public void requestIndexRebuild() {}
 
         @Override
         public long firstSegmentOffset() {

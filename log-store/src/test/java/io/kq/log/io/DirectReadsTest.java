@@ -28,7 +28,7 @@ class DirectReadsTest {
                     });
 
     private final Disk disk = new Disk();
-    private final PieceMemory memory = PieceMemory.make(1).get(0);
+    private final AlignedBuffer memory = AlignedBuffer.make(1).get(0);
     private final byte[] content = new byte[3 * MIB + 777];
     private SegmentFile file;
     private LogFile open;

@@ -27,7 +27,7 @@ class VerifyInFileTest {
 
     @TempDir private Path directory;
 
-    private SliceMemory memory = new SliceMemory(PieceMemory.BYTES_MAX, DirectReads.disabled());
+    private SliceMemory memory = new SliceMemory(AlignedBuffer.BYTES_MAX, DirectReads.disabled());
     private final byte[] batch = batch();
 
     /** Large enough to be checked in several reads. */
@@ -78,7 +78,7 @@ class VerifyInFileTest {
                     asked.set(true);
                     return true;
                 };
-        memory = new SliceMemory(PieceMemory.BYTES_MAX, new DirectReads(hasEverything));
+        memory = new SliceMemory(AlignedBuffer.BYTES_MAX, new DirectReads(hasEverything));
         try (FileSlice slice = slice("segment", false)) {
             Files.write(directory.resolve("segment"), new byte[9 << 20], StandardOpenOption.APPEND);
             slice.verifyInFile();
@@ -91,7 +91,7 @@ class VerifyInFileTest {
     @Test
     void checkThatIsLeftToTheClientIsStillMadeForOtherReaders() throws IOException {
         assumeTrue(PageCache.isKnown());
-        memory = new SliceMemory(PieceMemory.BYTES_MAX, DirectReads.disabled(), false);
+        memory = new SliceMemory(AlignedBuffer.BYTES_MAX, DirectReads.disabled(), false);
         batch[batch.length - 10] ^= 1;
 
         try (FileSlice slice = slice("segment", false)) {

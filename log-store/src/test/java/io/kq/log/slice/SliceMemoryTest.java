@@ -1,10 +1,10 @@
 package io.kq.log.slice;
 
-import static io.kq.log.io.PieceMemory.BYTES_MAX;
+import static io.kq.log.io.AlignedBuffer.BYTES_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.io.DirectReads;
-import io.kq.log.io.PieceMemory;
+import io.kq.log.io.AlignedBuffer;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 class SliceMemoryTest {
 
     /** More than are made together, and no multiple of that. */
-    private static final int COUNT = PieceMemory.TOGETHER_MAX + 2;
+    private static final int COUNT = AlignedBuffer.TOGETHER_MAX + 2;
 
     private final SliceMemory memory = new SliceMemory((long) COUNT * BYTES_MAX, new DirectReads());
 
     @Test
     void poolAllocatesUpToItsLimitAndThenReusesBuffers() {
-        List<PieceMemory> all = takeAll();
+        List<AlignedBuffer> all = takeAll();
         assertThat(all).hasSize(COUNT);
 
         memory.give(all.get(3));
@@ -30,7 +30,7 @@ class SliceMemoryTest {
 
     @Test
     void buffersNeverOverlapAtAnyFilePosition() {
-        List<PieceMemory> all = takeAll();
+        List<AlignedBuffer> all = takeAll();
         long lastOfABlock = (1 << 20) - 1;
         for (int i = 0; i < COUNT; i++) {
             all.get(i).room(0, 1).put((byte) i);
@@ -48,7 +48,7 @@ class SliceMemoryTest {
         assertThat(takeAll().get(0).room(0, 1).alignmentOffset(0, 2 << 20)).isZero();
     }
 
-    private List<PieceMemory> takeAll() {
+    private List<AlignedBuffer> takeAll() {
         return Stream.generate(() -> memory.take(BYTES_MAX)).takeWhile(Objects::nonNull).toList();
     }
 

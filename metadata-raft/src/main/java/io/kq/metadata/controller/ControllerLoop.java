@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Futures complete on the event loop, so a callback must move slow work to another thread.
  *
  * <p>Each time the controller becomes active it starts from the committed image, with a new {@link
- * ControllerTenure} for the operation queue. It discards the queue and the sessions when it loses
+ * ControllerWritePath} for the operation queue. It discards the queue and the sessions when it loses
  * the leadership, or when the outcome of a batch is unknown.
  */
 public final class ControllerLoop implements BrokerSessions, AutoCloseable {
@@ -76,9 +76,9 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     private volatile Consumer<MetadataRecord> comparisonObserver = election -> {};
 
     private record ActiveController(
-            ControllerTenure tenure,
-            SessionKeeper sessions,
-            LeaderKeeper leaders,
+            ControllerWritePath tenure,
+            BrokerSessionTracker sessions,
+            PeriodicElections leaders,
             DemotionKeeper demotions,
             StaticMinIsr minIsr) {}
 
@@ -328,10 +328,10 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                 "the log is of cluster %s, not %s",
                 image.cluster().id(),
                 clusterId);
-        ControllerTenure tenure = new ControllerTenure(term, ports, config, this::onOutcomeUnknown);
-        LeaderKeeper leaders = new LeaderKeeper(tenure, ports, config, rules, comparisonObserver);
-        SessionKeeper sessions =
-                new SessionKeeper(
+        ControllerWritePath tenure = new ControllerWritePath(term, ports, config, this::onOutcomeUnknown);
+        PeriodicElections leaders = new PeriodicElections(tenure, ports, config, rules, comparisonObserver);
+        BrokerSessionTracker sessions =
+                new BrokerSessionTracker(
                         tenure,
                         ports,
                         clusterId,
@@ -345,7 +345,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                                 reachabilityPorts,
                                                 disks,
                                                 config.brokerSession())),
-                        leaders::lookSoon);
+                        leaders::checkSoon);
         StaticMinIsr minIsr = new StaticMinIsr(tenure, config.topicDefaults().minIsr());
         DemotionKeeper demotions =
                 new DemotionKeeper(tenure, brokerDecisions, disks, ports.clock().nanoTime());
@@ -361,7 +361,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
      * Queues the first operations of a term: bootstrap the cluster if it is new, and finish the
      * leader elections that the previous controller left incomplete.
      */
-    private void enqueueStartupOperations(ControllerTenure tenure) {
+    private void enqueueStartupOperations(ControllerWritePath tenure) {
         tenure.enqueue(
                 PendingOperation.internal(
                         (image, turn) ->
@@ -413,7 +413,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         }
     }
 
-    private void scheduleTick(ControllerTenure tenure) {
+    private void scheduleTick(ControllerWritePath tenure) {
         ports.loop()
                 .schedule(
                         TICK_INTERVAL,

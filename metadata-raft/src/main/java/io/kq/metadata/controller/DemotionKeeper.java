@@ -17,14 +17,14 @@ final class DemotionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DemotionKeeper.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final BrokerDecisions decisions;
     private final DiskReports reports;
     private long checkedNanos;
     private int pending;
 
     DemotionKeeper(
-            ControllerTenure tenure,
+            ControllerWritePath tenure,
             BrokerDecisions decisions,
             DiskReports reports,
             long nowNanos) {

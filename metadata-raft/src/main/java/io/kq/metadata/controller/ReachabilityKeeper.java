@@ -31,7 +31,7 @@ final class ReachabilityKeeper {
     /** A longer session would keep a frozen leader in place for too long. */
     private static final int SESSION_FACTOR_MAX = 4;
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final ControllerPorts ports;
     private final ReachabilityPorts reachabilityPorts;
     private final DiskReports disks;
@@ -65,7 +65,7 @@ final class ReachabilityKeeper {
     }
 
     ReachabilityKeeper(
-            ControllerTenure tenure,
+            ControllerWritePath tenure,
             ControllerPorts ports,
             ReachabilityPorts reachabilityPorts,
             DiskReports disks,

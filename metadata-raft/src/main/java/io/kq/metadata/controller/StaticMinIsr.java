@@ -8,11 +8,11 @@ import io.kq.metadata.decision.ConfigDecisions;
  */
 final class StaticMinIsr {
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final int value;
     private boolean writing;
 
-    StaticMinIsr(ControllerTenure tenure, int value) {
+    StaticMinIsr(ControllerWritePath tenure, int value) {
         this.tenure = tenure;
         this.value = value;
     }

@@ -25,7 +25,7 @@ final class UncleanElector {
 
     private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final LogSurveys surveys;
     private final UncleanElectionPolicy policy;
     private final long delayNanos;
@@ -40,7 +40,7 @@ final class UncleanElector {
     /** The epoch tells one outage from the next, even if no check saw the leader between them. */
     private record Outage(TopicIdPartition partition, int leaderEpoch) {}
 
-    UncleanElector(ControllerTenure tenure, LogSurveys surveys, ControllerConfig config) {
+    UncleanElector(ControllerWritePath tenure, LogSurveys surveys, ControllerConfig config) {
         this.tenure = tenure;
         this.surveys = surveys;
         this.policy = new UncleanElectionPolicy(config.uncleanElectionDefault());

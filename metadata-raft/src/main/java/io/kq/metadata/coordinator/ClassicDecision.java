@@ -176,7 +176,7 @@ final class ClassicDecision {
                 new ArrayList<>(GroupRecords.between(before, step.group(), wallMillis));
         if (!records.isEmpty()) {
             requireRoom(before, step.group(), GroupSize.of(step.group()) > GroupSize.of(before));
-            records.addAll(decisions.lookAtTopics(known, step.group()));
+            records.addAll(decisions.knownTopicsUpdate(known, step.group()));
         }
         return new Decided<>(
                 records, new Effect(step.sessions(), () -> reply.accept(step.response())));

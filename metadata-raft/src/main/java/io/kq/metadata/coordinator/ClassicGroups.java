@@ -197,7 +197,7 @@ final class ClassicGroups implements ShardService {
     }
 
     @Override
-    public void forgive(long nanos) {
+    public void extendTimers(long nanos) {
         originNanos += nanos;
     }
 

@@ -69,8 +69,8 @@ final class ConsumerGroups implements ShardService {
     }
 
     @Override
-    public void forgive(long nanos) {
-        sessions.forgive(nanos);
+    public void extendTimers(long nanos) {
+        sessions.extendTimers(nanos);
     }
 
     @Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A shard is a Raft group that takes the place of a partition of Kafka's {@code __consumer_offsets}
  * and {@code __transaction_state}, and its leader is the coordinator.
  *
- * <p>While this node leads the shard, a {@link CoordinatorTenure} holds the operation queue and all
+ * <p>While this node leads the shard, a {@link ActiveCoordinator} holds the operation queue and all
  * soft state, such as sessions and timers. It is discarded when the node loses the leadership or
  * the outcome of a batch is unknown, and the next one starts from committed state. Without one,
  * requests fail with NOT_COORDINATOR.
@@ -40,7 +40,7 @@ public final class CoordinatorLoop implements AutoCloseable {
     private final TransactionEnvironment transactions;
 
     /** Null while this node is not the coordinator. Loop thread only. */
-    private @Nullable CoordinatorTenure activeCoordinator;
+    private @Nullable ActiveCoordinator activeCoordinator;
 
     /**
      * The sweep of the latest Raft term. It outlives restarts within the term. Loop thread only.
@@ -139,7 +139,7 @@ public final class CoordinatorLoop implements AutoCloseable {
             topicSweep = new TopicSweep(term, ports.committed().get());
         }
         activeCoordinator =
-                new CoordinatorTenure(
+                new ActiveCoordinator(
                         shard, term, ports, transactions, topicSweep, this::onOutcomeUnknown);
         checkTermPublished();
         active = true;
@@ -169,15 +169,15 @@ public final class CoordinatorLoop implements AutoCloseable {
         return enqueued((coordinator, reply) -> coordinator.enqueue(operation, reply));
     }
 
-    <R> CompletableFuture<R> enqueued(BiConsumer<CoordinatorTenure, CompletableFuture<R>> enqueue) {
+    <R> CompletableFuture<R> enqueued(BiConsumer<ActiveCoordinator, CompletableFuture<R>> enqueue) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         ports.loop()
                 .submit(
                         () -> {
-                            CoordinatorTenure coordinator = activeCoordinator;
+                            ActiveCoordinator coordinator = activeCoordinator;
                             if (coordinator == null) {
                                 reply.completeExceptionally(
-                                        CoordinatorRefusals.notCoordinator(shard));
+                                        CoordinatorErrors.notCoordinator(shard));
                             } else {
                                 enqueue.accept(coordinator, reply);
                             }
@@ -186,7 +186,7 @@ public final class CoordinatorLoop implements AutoCloseable {
     }
 
     /** Runs {@code action} on the loop, or drops it if this node is not the coordinator. */
-    private void ifActive(Consumer<CoordinatorTenure> action) {
+    private void ifActive(Consumer<ActiveCoordinator> action) {
         ports.loop()
                 .submit(
                         () -> {
@@ -223,7 +223,7 @@ public final class CoordinatorLoop implements AutoCloseable {
             @Nullable GroupMember member,
             @Nullable Throwable failure,
             MemberStream stream) {
-        CoordinatorTenure coordinator = activeCoordinator;
+        ActiveCoordinator coordinator = activeCoordinator;
         long now = ports.clock().nanoTime();
         if (coordinator != null) {
             coordinator.sessions().joinDone(membership, now);
@@ -235,7 +235,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         } else if (member == null) {
             throw new IllegalStateException("joined as nobody");
         } else if (coordinator == null) {
-            stream.fenced(CoordinatorRefusals.notCoordinator(shard).indefinite());
+            stream.fenced(CoordinatorErrors.notCoordinator(shard).indefinite());
         } else {
             coordinator.sessions().attach(membership.groupId(), member, stream, now);
             coordinator.sessions().tell(membership.groupId(), ports.committed().get(), now);
@@ -345,7 +345,7 @@ public final class CoordinatorLoop implements AutoCloseable {
     }
 
     private void end() {
-        CoordinatorTenure old = activeCoordinator;
+        ActiveCoordinator old = activeCoordinator;
         activeCoordinator = null;
         active = false;
         if (old != null) {

@@ -108,7 +108,7 @@ public final class GroupDecisions {
     }
 
     private static GroupImage existing(ShardImage image, String id) {
-        return image.group(id).orElseThrow(() -> CoordinatorRefusals.groupNotFound(id));
+        return image.group(id).orElseThrow(() -> CoordinatorErrors.groupNotFound(id));
     }
 
     /**
@@ -118,7 +118,7 @@ public final class GroupDecisions {
      */
     static void requireRoom(ShardImage image, String id) {
         if (image.groups().size() >= GROUPS_MAX && image.group(id).isEmpty()) {
-            throw CoordinatorRefusals.tooManyGroups(GROUPS_MAX);
+            throw CoordinatorErrors.tooManyGroups(GROUPS_MAX);
         }
     }
 
@@ -130,7 +130,7 @@ public final class GroupDecisions {
     void requireMemory(ShardImage image) {
         long bytesMax = limits.limit(limits.members(image));
         if (image.groupBytes() >= bytesMax) {
-            throw CoordinatorRefusals.groupsTooLarge(bytesMax);
+            throw CoordinatorErrors.groupsTooLarge(bytesMax);
         }
     }
 
@@ -142,7 +142,7 @@ public final class GroupDecisions {
     void requireReserve(ShardImage image) {
         long bytesMax = limits.limitWithReserve(limits.members(image), 2);
         if (image.groupBytes() >= bytesMax) {
-            throw CoordinatorRefusals.groupsTooLarge(bytesMax);
+            throw CoordinatorErrors.groupsTooLarge(bytesMax);
         }
     }
 
@@ -168,7 +168,7 @@ public final class GroupDecisions {
      * Returns the records that update the topics that a changed group remembers, if any. The group
      * remembers them in order to recognize new partitions (rule 19).
      */
-    List<ShardRecord> lookAtTopics(GroupImage known, GroupChange change, ConsumerGroup after) {
+    List<ShardRecord> knownTopicsUpdate(GroupImage known, GroupChange change, ConsumerGroup after) {
         if (!change.remembersTopics(!known.topics().equals(KnownTopics.NONE))) {
             return knownTopicsRecords(known, KnownTopics.NONE);
         }
@@ -177,7 +177,7 @@ public final class GroupDecisions {
     }
 
     /** Returns those records for a change that deletes no topic. */
-    List<ShardRecord> lookAtTopics(GroupImage known, ConsumerGroup after) {
+    List<ShardRecord> knownTopicsUpdate(GroupImage known, ConsumerGroup after) {
         return known.topics().equals(KnownTopics.NONE)
                 ? List.of()
                 : knownTopicsRecords(known, known.topics().after(after, topics()));
@@ -225,7 +225,7 @@ public final class GroupDecisions {
             @Override
             public void addTo(GroupChange change) {
                 if (membership.known() && !change.has(membership.memberId())) {
-                    throw CoordinatorRefusals.gone(
+                    throw CoordinatorErrors.gone(
                             change.before(), membership.memberId(), membership.info().instanceId());
                 }
                 change.requirePatternLimits(membership.memberId(), membership.info(), topics());
@@ -238,7 +238,7 @@ public final class GroupDecisions {
                 if (group instanceof ClassicGroup other
                         && !other.isEmpty()
                         && !membership.known()) {
-                    throw CoordinatorRefusals.classicGroup(other);
+                    throw CoordinatorErrors.classicGroup(other);
                 }
             }
 
@@ -267,7 +267,7 @@ public final class GroupDecisions {
                 return after.member(membership.memberId())
                         .orElseThrow(
                                 () ->
-                                        CoordinatorRefusals.gone(
+                                        CoordinatorErrors.gone(
                                                 after,
                                                 membership.memberId(),
                                                 membership.info().instanceId()));
@@ -293,7 +293,7 @@ public final class GroupDecisions {
                 groupId,
                 change -> {
                     if (!change.has(memberId)) {
-                        throw CoordinatorRefusals.unknownMember(groupId, memberId);
+                        throw CoordinatorErrors.unknownMember(groupId, memberId);
                     }
                     change.released(memberId, version);
                 });
@@ -367,7 +367,7 @@ public final class GroupDecisions {
         return ShardOperation.beside(
                 (image, nowMillis) -> {
                     ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
-                    OffsetRoom room = room(image, groupId);
+                    OffsetMemoryCheck room = room(image, groupId);
                     Map<TopicIdPartition, Optional<RejectedException>> outcomes = new HashMap<>();
                     Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
                     commits.forEach(
@@ -385,8 +385,8 @@ public final class GroupDecisions {
                 });
     }
 
-    OffsetRoom room(ShardImage image, String groupId) {
-        return new OffsetRoom(image, groupId, limits);
+    OffsetMemoryCheck room(ShardImage image, String groupId) {
+        return new OffsetMemoryCheck(image, groupId, limits);
     }
 
     private static List<ShardRecord> committed(
@@ -399,7 +399,7 @@ public final class GroupDecisions {
         return switch (CommitRule.STRICT.judge(group, memberId, epoch, partition)) {
             case TAKEN -> Optional.empty();
             case UNKNOWN_MEMBER ->
-                    Optional.of(CoordinatorRefusals.unknownMember(group.id(), memberId));
+                    Optional.of(CoordinatorErrors.unknownMember(group.id(), memberId));
             case OTHER_EPOCH ->
                     Optional.of(
                             new RejectedException(
@@ -448,7 +448,7 @@ public final class GroupDecisions {
             String groupId, Map<TopicIdPartition, Commit> offsets, boolean validateOnly) {
         return (image, nowMillis) -> {
             requireRoom(image, groupId);
-            OffsetRoom room = room(image, groupId);
+            OffsetMemoryCheck room = room(image, groupId);
             requireEmpty(image.groupOrEmpty(groupId).group());
             Map<TopicIdPartition, CommittedOffset> set = new HashMap<>();
             Set<UUID> ids = new HashSet<>();
@@ -518,7 +518,7 @@ public final class GroupDecisions {
 
     static void requireEmpty(Group group) {
         if (!group.isEmpty()) {
-            throw CoordinatorRefusals.notEmpty(group);
+            throw CoordinatorErrors.notEmpty(group);
         }
     }
 }

@@ -24,7 +24,7 @@ final class GroupReview {
     private static final int CHANGES_PER_STEP_MAX = 256;
 
     private final CoordinatorPorts ports;
-    private final Consumer<CoordinatorTenure.Waiting> queue;
+    private final Consumer<ActiveCoordinator.Waiting> queue;
 
     /** By group, oldest first. */
     private final Map<String, Concerned> due = new LinkedHashMap<>();
@@ -34,13 +34,13 @@ final class GroupReview {
 
     private boolean stepQueued;
 
-    GroupReview(CoordinatorPorts ports, Consumer<CoordinatorTenure.Waiting> queue) {
+    GroupReview(CoordinatorPorts ports, Consumer<ActiveCoordinator.Waiting> queue) {
         this.ports = ports;
         this.queue = queue;
     }
 
     /** Adds groups, and starts to review them in this batch. */
-    void add(List<Concerned> groups, TurnBatch batch) {
+    void add(List<Concerned> groups, ShardBatchBuilder batch) {
         groups.forEach(group -> due.merge(group.groupId(), group, Concerned::and));
         step(batch);
     }
@@ -52,7 +52,7 @@ final class GroupReview {
         queueStep();
     }
 
-    private void step(TurnBatch batch) {
+    private void step(ShardBatchBuilder batch) {
         long endNanos = ports.clock().nanoTime() + BatchTiming.TURN_MIN.toNanos();
         int changes = 0;
         while (!due.isEmpty()
@@ -83,7 +83,7 @@ final class GroupReview {
                         && !new SubscribedTopics(topics).of(group).equals(group.partitionCounts()));
     }
 
-    private void change(Concerned group, TurnBatch batch) {
+    private void change(Concerned group, ShardBatchBuilder batch) {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         var unused =
                 changed.whenComplete(
@@ -120,7 +120,7 @@ final class GroupReview {
         CompletableFuture<Void> rejected = new CompletableFuture<>();
         var unused = rejected.whenComplete((nothing, failure) -> stepQueued = false);
         queue.accept(
-                new CoordinatorTenure.Waiting(
+                new ActiveCoordinator.Waiting(
                         batch -> {
                             stepQueued = false;
                             step(batch);

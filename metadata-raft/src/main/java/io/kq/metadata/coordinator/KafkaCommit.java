@@ -48,7 +48,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
     }
 
     @Override
-    public boolean standsBeside() {
+    public boolean mayOvertakeMembershipChanges() {
         return true;
     }
 
@@ -60,7 +60,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
             // A replaced coordinator must not tell a valid member that it is fenced.
             return new Decided<>(List.of(), new CommitOutcome(error, Map.of()), true);
         }
-        OffsetRoom room = decisions.room(image, groupId);
+        OffsetMemoryCheck room = decisions.room(image, groupId);
         Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
         Map<TopicIdPartition, RejectedException> rejected = new HashMap<>();
         commits.forEach(

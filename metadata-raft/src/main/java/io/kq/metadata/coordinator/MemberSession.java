@@ -214,7 +214,7 @@ final class MemberSession {
     }
 
     /** Extends the timers by the length of a coordinator pause. */
-    void forgive(long nanos) {
+    void extendTimers(long nanos) {
         lastHeartbeatNanos += nanos;
         Long since = revokingSinceNanos;
         if (since != null) {

@@ -99,7 +99,7 @@ final class MemberSessions {
                 .ifPresent(
                         old -> {
                             byStream.remove(old);
-                            old.fenced(CoordinatorRefusals.replaced(member.id()));
+                            old.fenced(CoordinatorErrors.replaced(member.id()));
                         });
         byStream.put(stream, session);
         scheduleCheck(session);
@@ -186,7 +186,7 @@ final class MemberSessions {
                                 stream -> {
                                     byStream.remove(stream);
                                     stream.fenced(
-                                            CoordinatorRefusals.gone(
+                                            CoordinatorErrors.gone(
                                                     group, session.memberId, session.instanceId()));
                                 });
             }
@@ -209,9 +209,9 @@ final class MemberSessions {
     }
 
     /** Extends the timers of all sessions by the length of a coordinator pause. */
-    void forgive(long nanos) {
+    void extendTimers(long nanos) {
         groups.values()
-                .forEach(members -> members.values().forEach(session -> session.forgive(nanos)));
+                .forEach(members -> members.values().forEach(session -> session.extendTimers(nanos)));
     }
 
     /**

@@ -105,7 +105,7 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
             return List.of();
         }
         GroupDecisions.requireRoom(image, group.groupId());
-        OffsetRoom room = decisions.room(image, group.groupId());
+        OffsetMemoryCheck room = decisions.room(image, group.groupId());
         for (Map.Entry<TopicIdPartition, CommittedOffset> one : offsets.entrySet()) {
             Optional<RejectedException> full = room.take(one.getKey(), one.getValue());
             if (full.isPresent()) {

@@ -27,7 +27,7 @@ public interface ShardOperation<R> {
      * Whether this operation may overtake earlier membership changes of the same batch. Those can
      * then still be merged with later ones into one assignment.
      */
-    default boolean standsBeside() {
+    default boolean mayOvertakeMembershipChanges() {
         return false;
     }
 
@@ -47,7 +47,7 @@ public interface ShardOperation<R> {
     /** The decision's log entry is applied, or it needed none. */
     default void onCommitted(R reply) {}
 
-    /** Wraps an operation so that it may overtake membership changes; see {@link #standsBeside}. */
+    /** Wraps an operation so that it may overtake membership changes; see {@link #mayOvertakeMembershipChanges}. */
     static <R> ShardOperation<R> beside(ShardOperation<R> operation) {
         return new ShardOperation<>() {
             @Override
@@ -56,7 +56,7 @@ public interface ShardOperation<R> {
             }
 
             @Override
-            public boolean standsBeside() {
+            public boolean mayOvertakeMembershipChanges() {
                 return true;
             }
         };

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The soft state and timers of one part of a coordinator: consumer groups, classic groups, share
- * groups or transactions. It lives as long as its {@link CoordinatorTenure}, which calls each of
+ * groups or transactions. It lives as long as its {@link ActiveCoordinator}, which calls each of
  * these methods on all of its services. Loop thread only.
  */
 interface ShardService {
@@ -20,7 +20,7 @@ interface ShardService {
     }
 
     /** Extends the timers after the coordinator was paused for this long and read no heartbeats. */
-    default void forgive(long nanos) {}
+    default void extendTimers(long nanos) {}
 
     /** An entry is applied, and its requests are about to be answered. */
     default void onCommitted(List<ShardRecord> records, ShardImage image) {}

@@ -107,7 +107,7 @@ final class ShareGroups implements ShardService {
     }
 
     @Override
-    public void forgive(long nanos) {
+    public void extendTimers(long nanos) {
         originNanos += nanos;
     }
 

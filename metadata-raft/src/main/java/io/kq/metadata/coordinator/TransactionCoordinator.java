@@ -134,7 +134,7 @@ public final class TransactionCoordinator {
                 .thenAccept(found -> {});
     }
 
-    private <R> CompletableFuture<R> call(Function<CoordinatorTenure, CompletableFuture<R>> work) {
+    private <R> CompletableFuture<R> call(Function<ActiveCoordinator, CompletableFuture<R>> work) {
         return loop.enqueued(
                 (coordinator, reply) -> {
                     var unused =

@@ -93,7 +93,7 @@ public final class ConfigDecisions {
         if (operation.validateOnly()) {
             return Decision.nothing(topic.id());
         }
-        records.addAll(PartitionEdits.forgottenEligible(topic, after));
+        records.addAll(PartitionEdits.elrClearingRecords(topic, after));
         return Decision.of(records, topic.id());
     }
 
@@ -199,7 +199,7 @@ public final class ConfigDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         for (String name : delta.changedTopics()) {
             records.addAll(
-                    PartitionEdits.forgottenEligible(
+                    PartitionEdits.elrClearingRecords(
                             image.topic(name).orElseThrow(),
                             delta.after().topic(name).orElseThrow()));
             if (records.size() > PARTITIONS_PER_BATCH_MAX) {

@@ -59,14 +59,14 @@ final class PartitionEdits {
                 .forEach(
                         id ->
                                 all.addAll(
-                                        forgottenEligible(
+                                        elrClearingRecords(
                                                 image.topic(id).orElseThrow(),
                                                 after.topic(id).orElseThrow())));
         return all;
     }
 
     /** Returns the records that clear the ELRs that a lower min ISR has made unsafe. */
-    static List<MetadataRecord> forgottenEligible(TopicImage before, TopicImage after) {
+    static List<MetadataRecord> elrClearingRecords(TopicImage before, TopicImage after) {
         List<MetadataRecord> changes = new ArrayList<>();
         for (int i = 0; i < before.partitions().size(); i++) {
             PartitionImage partition = after.partitions().get(i);

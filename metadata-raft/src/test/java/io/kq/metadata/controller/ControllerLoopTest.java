@@ -407,8 +407,8 @@ class ControllerLoopTest {
 
     @Test
     void operationTooLargeForABatchIsRejected() {
-        ControllerTenure tenure =
-                new ControllerTenure(
+        ControllerWritePath tenure =
+                new ControllerWritePath(
                         quorum.term, quorum.active().ports, ControllerConfig.DEFAULT, () -> {});
         CompletableFuture<Boolean> huge = new CompletableFuture<>();
         CompletableFuture<Boolean> next = new CompletableFuture<>();

@@ -65,10 +65,10 @@ class ClassicLimitsTest {
     void metadataOrAssignmentsTooLargeForALogEntryAreRejected() {
         a.join();
         ClassicGroup before = group(shard);
-        b.protocols = List.of(new Protocol("range", sized(TurnBatch.BYTES_MAX)));
+        b.protocols = List.of(new Protocol("range", sized(ShardBatchBuilder.BYTES_MAX)));
 
         assertThat(failure(b.join().joined).code()).isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
-        assertThat(failure(a.sync(Map.of("a", sized(TurnBatch.BYTES_MAX)), "")).code())
+        assertThat(failure(a.sync(Map.of("a", sized(ShardBatchBuilder.BYTES_MAX)), "")).code())
                 .isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
 
         assertThat(group(shard)).isEqualTo(before);

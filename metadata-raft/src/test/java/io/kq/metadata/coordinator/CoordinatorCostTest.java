@@ -111,7 +111,7 @@ class CoordinatorCostTest {
                                 }));
     }
 
-    private long count(ToLongFunction<CoordinatorTenure> counter) {
+    private long count(ToLongFunction<ActiveCoordinator> counter) {
         CompletableFuture<Long> count =
                 shard.coordinator.enqueued(
                         (tenure, reply) -> reply.complete(counter.applyAsLong(tenure)));

@@ -62,10 +62,10 @@ class GroupDecisionsTest {
     }
 
     /** In a turn of its own. */
-    private void run(Consumer<TurnBatch> what) {
+    private void run(Consumer<ShardBatchBuilder> what) {
         AssignmentPacing pacing =
                 new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
-        TurnBatch batch = new TurnBatch(image, decisions, pacing, new ManualClock(), 77);
+        ShardBatchBuilder batch = new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), 77);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

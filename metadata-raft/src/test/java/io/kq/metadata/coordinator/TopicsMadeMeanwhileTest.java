@@ -45,10 +45,10 @@ class TopicsMadeMeanwhileTest {
     private ShardImage image = ShardImage.EMPTY;
     private long nowMillis = 77;
 
-    private void turn(Consumer<TurnBatch> what) {
+    private void turn(Consumer<ShardBatchBuilder> what) {
         AssignmentPacing pacing =
                 new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
-        TurnBatch batch = new TurnBatch(image, decisions, pacing, new ManualClock(), nowMillis);
+        ShardBatchBuilder batch = new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), nowMillis);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

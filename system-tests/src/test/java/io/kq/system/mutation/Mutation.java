@@ -5,7 +5,7 @@ enum Mutation {
     // PartitionLeader and LeaderLog
     APPEND_IN_THE_PREVIOUS_EPOCH(
             Sources.BROKER,
-            "Offer",
+            "PendingAppend",
             "appendRun(batches(offers), leaderEpoch,",
             "appendRun(batches(offers), log.lastLeaderEpoch(),",
             "PartitionLeaderTest",

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The thread that drains the session reads and sends hot data, which is in the page cache. Cold
  * data may have to come from the disk, so a background thread first loads it and checks its CRCs.
- * For the plain format, a large batch is decompressed only on a thread that {@link UnpackTurn}
+ * For the plain format, a large batch is decompressed only on a thread that {@link DecompressionHandoff}
  * provides.
  *
  * <p>Non-volatile state is confined to the draining thread. The watcher callbacks run on any
@@ -44,7 +44,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private final Runnable wake;
     private final ReadThreads background;
     private final UnpackBudget budget;
-    private final UnpackTurn turn;
+    private final DecompressionHandoff turn;
 
     // The non-volatile fields below are confined to the thread that drains the session.
     private long offset;
@@ -84,7 +84,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             UnpackBudget budget,
             Executor unpackers) {
         this.budget = budget;
-        this.turn = new UnpackTurn(unpackers, wake);
+        this.turn = new DecompressionHandoff(unpackers, wake);
         this.replica = replica;
         this.target = target;
         this.initialStep = new LocalRead(target, replica).step();

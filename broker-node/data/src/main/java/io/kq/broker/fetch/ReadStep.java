@@ -43,7 +43,7 @@ record ReadStep(
 
     /** Whether {@link #check} can run on an event loop. */
     boolean isCheckInMemory() {
-        return knowsNewerLeader() || log().isHistoryAtHand(lastEpoch);
+        return knowsNewerLeader() || log().isEpochLookupHot(lastEpoch);
     }
 
     boolean knowsNewerLeader() {

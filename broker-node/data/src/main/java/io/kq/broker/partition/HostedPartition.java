@@ -150,7 +150,7 @@ final class HostedPartition {
     /** Whether its log is being truncated or replaced. Any thread. */
     boolean isChangingLog() {
         PartitionFollower following = follower;
-        return alignment.isRestarting() || (following != null && following.isCutting());
+        return alignment.isRestarting() || (following != null && following.isChangingFiles());
     }
 
     private void onLogRestarted(PartitionLog newLog) {
@@ -264,7 +264,7 @@ final class HostedPartition {
      *
      * @return whether it was reset
      */
-    boolean mayBeginAnew() {
+    boolean tryResetForRefetch() {
         if (stopped || context.clock().nanoTime() - nextRefetchNanos < 0) {
             return false;
         }
@@ -425,7 +425,7 @@ final class HostedPartition {
     /** Drops the follower. Returns false if it is still changing its log. */
     private boolean stopFollowing(PartitionFollower following, FollowedLeader nobody) {
         following.follow(nobody);
-        if (following.isCutting()) {
+        if (following.isChangingFiles()) {
             return false;
         }
         savedState = state();
@@ -465,9 +465,9 @@ final class HostedPartition {
     }
 
     /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
-    void controllerReach(boolean lost) {
+    void updateControllerLost(boolean lost) {
         if (leader != null) {
-            leader.controllerReach(lost);
+            leader.updateControllerLost(lost);
         }
         standIn.setControllerLost(lost);
     }

@@ -303,7 +303,7 @@ public final class LeaderLog {
     }
 
     /** Whether {@link #divergence} for this epoch never blocks. */
-    public boolean isHistoryAtHand(int lastEpoch) {
+    public boolean isEpochLookupHot(int lastEpoch) {
         int newest = log.lastLeaderEpoch();
         return lastEpoch < 0 || (newest >= 0 && lastEpoch >= newest);
     }
@@ -311,7 +311,7 @@ public final class LeaderLog {
     /**
      * Detects log truncation for a consumer (KIP-320). If records that it has read were lost, this
      * returns the last epoch that both share, and its end. The consumer would otherwise skip the
-     * records that now have those offsets. May block unless {@link #isHistoryAtHand}.
+     * records that now have those offsets. May block unless {@link #isEpochLookupHot}.
      *
      * @param lastEpoch the epoch of the record before {@code offset}, or a later one; negative if
      *     unknown
@@ -323,7 +323,7 @@ public final class LeaderLog {
             return Optional.empty();
         }
         EpochEnd epochEnd = lookUpEpochEnd(lastEpoch);
-        if (ReaderMatch.partsAt(offset, epochEnd.endOffset(), logStartOffset()).isEmpty()) {
+        if (ReaderMatch.findDivergence(offset, epochEnd.endOffset(), logStartOffset()).isEmpty()) {
             return Optional.empty();
         }
         if (controllerLost) {
@@ -335,7 +335,7 @@ public final class LeaderLog {
     /**
      * The largest epoch up to {@code epoch} and the offset at which it ends (KIP-279). The current
      * epoch ends at the log end offset. Both are -1 for a negative or a future epoch. May block
-     * unless {@link #isHistoryAtHand}.
+     * unless {@link #isEpochLookupHot}.
      *
      * @throws RejectedException NOT_LEADER; UNKNOWN_LEADER_EPOCH for a future epoch, if this leader
      *     may have been replaced

@@ -1,7 +1,7 @@
 package io.kq.broker.partition;
 
 import io.kq.broker.partition.core.leader.LeaderCore;
-import io.kq.broker.partition.files.MemoryStore;
+import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.broker.partition.isr.IsrProposals;
 import io.kq.runtime.ThreadSource;
@@ -21,7 +21,7 @@ public record Outside(
         LeaderLinks leaders,
         IsrProposals controller,
         LeaderCore core,
-        MemoryStore memories,
+        CheckpointStore memories,
         DiskHistory history,
         TierLinks tiers,
         ThreadSource threads) {
@@ -31,7 +31,7 @@ public record Outside(
             LeaderLinks leaders,
             IsrProposals controller,
             LeaderCore core,
-            MemoryStore memories,
+            CheckpointStore memories,
             TierLinks tiers,
             ThreadSource threads) {
         this(leaders, controller, core, memories, DiskHistory.NONE, tiers, threads);
@@ -42,14 +42,14 @@ public record Outside(
             LeaderLinks leaders,
             IsrProposals controller,
             LeaderCore core,
-            MemoryStore memories,
+            CheckpointStore memories,
             TierLinks tiers) {
         this(leaders, controller, core, memories, tiers, ThreadSource.SYSTEM);
     }
 
     /** Without tiered storage. */
     public Outside(
-            LeaderLinks leaders, IsrProposals controller, LeaderCore core, MemoryStore memories) {
+            LeaderLinks leaders, IsrProposals controller, LeaderCore core, CheckpointStore memories) {
         this(leaders, controller, core, memories, TierLinks.NONE);
     }
 }

@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.broker.partition.ack.AckQueue;
 import io.kq.broker.partition.ack.Acks;
 import io.kq.broker.partition.ack.DurabilityWatch;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.leader.Admission;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.IsrView;
@@ -162,19 +162,19 @@ public final class PartitionLeader implements PartitionRoute {
      *     PartitionLog#appendRun}. A definite error applies to the first batch, an indefinite one
      *     to all. No listener is called
      */
-    public int append(List<Offer> offers, Turn turn) {
+    public int append(List<PendingAppend> offers, Turn turn) {
         long deadlineNanos = turn.nowNanos() + offers.get(0).timeoutNanos();
         List<AppendOutcome> outcomes;
         boolean hasPendingAcks;
         lock.lock();
         try {
             checkMayAppend(offers.get(0));
-            outcomes = Offer.append(offers, log, leaderEpoch, turn.nowMillis());
+            outcomes = PendingAppend.append(offers, log, leaderEpoch, turn.nowMillis());
             if (!outcomes.get(0).duplicate()) {
                 checkAppended(outcomes.get(0));
             }
             for (int i = 0; i < outcomes.size(); i++) {
-                offers.get(i).waitIn(acks, outcomes.get(i), deadlineNanos);
+                offers.get(i).enqueueIn(acks, outcomes.get(i), deadlineNanos);
                 followers.countAppended(outcomes.get(i), offers.get(i).batch().sizeBytes());
             }
             stepLocked(new LeaderInput.Appended(log.logEndOffset()), turn);
@@ -214,7 +214,7 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    private void checkMayAppend(Offer offer) {
+    private void checkMayAppend(PendingAppend offer) {
         checkLeading();
         Admission admission = Admission.of(state, offer.wanted() == Acks.ALL, offer.needsMinIsr());
         if (admission != Admission.TAKEN) {
@@ -386,7 +386,7 @@ public final class PartitionLeader implements PartitionRoute {
 
     /** Periodically checks for a failed disk, lagging followers and an unsent high watermark. */
     void tick() {
-        if (!followers.areNone()) {
+        if (!followers.isSingleReplica()) {
             step(new LeaderInput.StorageHealth(!log.isWritable()));
             step(new LeaderInput.Ticked());
             followers.tick(reads.highWatermark());
@@ -394,8 +394,8 @@ public final class PartitionLeader implements PartitionRoute {
     }
 
     /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
-    void controllerReach(boolean lost) {
-        if (!followers.areNone()) {
+    void updateControllerLost(boolean lost) {
+        if (!followers.isSingleReplica()) {
             step(new LeaderInput.ControllerReach(lost));
         }
     }

@@ -78,7 +78,7 @@ public final class PartitionRegistry implements AutoCloseable {
     private final Map<TopicIdPartition, HostedPartition> hosted = new ConcurrentHashMap<>();
 
     private final LogDeletions deletions;
-    private final ReplicaMemories checkpoints;
+    private final ReplicaCheckpointer checkpoints;
     private final RollbackGuard rollbackGuard;
 
     /** The logs that were on the disks when this process started. */
@@ -93,7 +93,7 @@ public final class PartitionRegistry implements AutoCloseable {
     /** The epoch passed to {@link #registered}, or -1 before that. Written by the loop. */
     private volatile long brokerEpoch = -1;
 
-    /** The last value passed to {@link #controllerReach}. Confined to the loop. */
+    /** The last value passed to {@link #updateControllerLost}. Confined to the loop. */
     private boolean controllerLost;
 
     private boolean straysDeleted;
@@ -122,7 +122,7 @@ public final class PartitionRegistry implements AutoCloseable {
         this.logsAtStartup = store.partitions();
         this.deletions = new LogDeletions(store, fileThreads);
         this.checkpoints =
-                new ReplicaMemories(
+                new ReplicaCheckpointer(
                         nodeId,
                         dependencies.memories(),
                         fileThreads,
@@ -188,12 +188,12 @@ public final class PartitionRegistry implements AutoCloseable {
     }
 
     /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
-    public void controllerReach(boolean lost) {
+    public void updateControllerLost(boolean lost) {
         loop.submit(
                 () -> {
                     controllerLost = lost;
                     readRouting.setControllerLost(lost);
-                    hosted.values().forEach(replica -> replica.controllerReach(lost));
+                    hosted.values().forEach(replica -> replica.updateControllerLost(lost));
                 });
     }
 
@@ -508,7 +508,7 @@ public final class PartitionRegistry implements AutoCloseable {
         }
         Roles.Word roleContext = new Roles.Word(applied, controllerLost);
         boolean needed = roles.give(id, replica, topic, filesOf(id, replica), roleContext);
-        if (!needed && replica.mayBeginAnew()) {
+        if (!needed && replica.tryResetForRefetch()) {
             LOGGER.warn("Cannot open replica, fetching it again partition={}", replica.name());
             replica.filesBusyUntil(
                     replica.files()

@@ -60,7 +60,7 @@ final class ReplicaLinks {
     }
 
     /** Whether the leader is the only replica, so that the ISR never needs a proposal. */
-    boolean areNone() {
+    boolean isSingleReplica() {
         return singleReplica;
     }
 

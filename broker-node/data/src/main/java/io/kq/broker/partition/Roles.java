@@ -66,7 +66,7 @@ final class Roles {
                 files,
                 notLeader,
                 context.image().cluster().metadataVersion());
-        replica.controllerReach(context.controllerLost());
+        replica.updateControllerLost(context.controllerLost());
         return true;
     }
 

@@ -7,7 +7,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.log.PartitionLog.AppendOutcome;
 import io.kq.log.slice.LogSlice;
 import io.kq.protocol.ErrorCode;
@@ -93,7 +93,7 @@ public record StateLog(PartitionLeader leader, Clock clock) {
         turn.begin();
         try {
             leader.append(
-                    List.of(new Offer(valid, Acks.ALL, COMMIT_TIMEOUT.toNanos(), commit)), turn);
+                    List.of(new PendingAppend(valid, Acks.ALL, COMMIT_TIMEOUT.toNanos(), commit)), turn);
         } finally {
             turn.end();
         }

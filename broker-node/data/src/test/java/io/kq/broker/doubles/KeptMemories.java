@@ -1,13 +1,13 @@
 package io.kq.broker.doubles;
 
 import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.files.MemoryStore;
+import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
 import java.util.Optional;
 
 /** A checkpoint that lives in memory. */
-public final class KeptMemories implements MemoryStore {
+public final class KeptMemories implements CheckpointStore {
 
     private volatile Optional<Map<TopicIdPartition, ReplicaMemory>> kept = Optional.empty();
 

@@ -9,7 +9,7 @@ import io.kq.broker.doubles.MemoryLog;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderInput;
 import io.kq.broker.partition.core.leader.LeaderState;
@@ -104,7 +104,7 @@ class PartitionLeaderTest {
     private void append(String name, Acks acks) {
         turn.begin();
         leader.append(
-                List.of(new Offer(Batches.opaque(10, 100), acks, TIMEOUT, named(name))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 100), acks, TIMEOUT, named(name))), turn);
         turn.end();
     }
 
@@ -130,9 +130,9 @@ class PartitionLeaderTest {
         leader.readReplica().addWatcher(watcher());
         turn.begin();
         leader.append(
-                List.of(new Offer(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))), turn);
         leader.append(
-                List.of(new Offer(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"))), turn);
         turn.end();
         assertThat(seen).containsExactly("a@0", "b@10", "sent", "sent", "readable to 20");
     }
@@ -191,13 +191,13 @@ class PartitionLeaderTest {
     void committedDuplicateIsAcknowledgedWithItsOriginalOffset() {
         turn.begin();
         leader.append(
-                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         leader.append(
-                List.of(new Offer(Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"))),
+                List.of(new PendingAppend(Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"))),
                 turn);
         leader.append(
-                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         turn.end();
         assertThat(seen).startsWith("a@0", "b@3", "a@0 again");
@@ -209,10 +209,10 @@ class PartitionLeaderTest {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
-                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         leader.append(
-                List.of(new Offer(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         turn.end();
         assertThat(seen).isEmpty();
@@ -231,7 +231,7 @@ class PartitionLeaderTest {
     @Test
     void acksZeroDoesNotWait() {
         turn.begin();
-        leader.append(List.of(new Offer(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)), turn);
+        leader.append(List.of(new PendingAppend(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)), turn);
         turn.end();
         assertThat(seen).isEmpty();
         assertThat(leader.reads().readableEnd()).isEqualTo(10);
@@ -247,7 +247,7 @@ class PartitionLeaderTest {
                             () ->
                                     leader.append(
                                             List.of(
-                                                    new Offer(
+                                                    new PendingAppend(
                                                             Batches.opaque(1, 1),
                                                             acks,
                                                             TIMEOUT,
@@ -265,9 +265,9 @@ class PartitionLeaderTest {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
-                List.of(new Offer(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"))), turn);
+                List.of(new PendingAppend(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"))), turn);
         leader.append(
-                List.of(new Offer(Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"))),
+                List.of(new PendingAppend(Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"))),
                 turn);
         turn.end();
         clock.advance(Duration.ofNanos(TIMEOUT / 2));
@@ -359,10 +359,10 @@ class PartitionLeaderTest {
     void leaderWithoutControllerDoesNotReportLaterOffsetsOutOfRange() {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         append("a", Acks.ALL);
-        leader.controllerReach(true);
+        leader.updateControllerLost(true);
         assertThat(refusalOf(11)).isEqualTo(ErrorCode.QUORUM_LOST);
         assertThat(refusalOf(-1)).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
-        leader.controllerReach(false);
+        leader.updateControllerLost(false);
         assertThat(refusalOf(11)).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
     }
 

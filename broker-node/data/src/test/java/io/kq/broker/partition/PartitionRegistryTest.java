@@ -10,7 +10,7 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
@@ -149,7 +149,7 @@ class PartitionRegistryTest {
         PartitionLeader first = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        first.append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
+        first.append(List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         metadata.lead("t", 0, 2, List.of(1, 2));
         eventually("stepped down", () -> !first.isLeading());
@@ -210,7 +210,7 @@ class PartitionRegistryTest {
                         () ->
                                 leader.append(
                                         List.of(
-                                                new Offer(
+                                                new PendingAppend(
                                                         Batches.opaque(1, 100),
                                                         Acks.NONE,
                                                         0,
@@ -227,7 +227,7 @@ class PartitionRegistryTest {
         PartitionLeader first = leaderOf("t", 0);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        first.append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
+        first.append(List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         metadata.delete("t");
         eventually("gone", () -> !first.isLeading() && store.partitions().isEmpty());
@@ -307,7 +307,7 @@ class PartitionRegistryTest {
         Turn turn = new Turn(Clock.system());
         turn.begin();
         leaderOf("t", 0)
-                .append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
+                .append(List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
         registry.close();
         registry = newProcess();

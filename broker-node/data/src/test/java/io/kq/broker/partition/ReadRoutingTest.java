@@ -146,7 +146,7 @@ class ReadRoutingTest {
     }
 
     private void controllerLost(boolean lost) {
-        registry.controllerReach(lost);
+        registry.updateControllerLost(lost);
         settle();
     }
 

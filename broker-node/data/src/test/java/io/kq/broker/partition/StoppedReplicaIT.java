@@ -9,7 +9,7 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.NoOtherNodes;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
@@ -136,7 +136,7 @@ class StoppedReplicaIT implements LeaderLinks {
         turn.begin();
         AckListener listener = new RecordingAckListener("append", responses);
         leader.append(
-                List.of(new Offer(Batches.opaque(records, 10), Acks.ALL, 1L << 40, listener)),
+                List.of(new PendingAppend(Batches.opaque(records, 10), Acks.ALL, 1L << 40, listener)),
                 turn);
         turn.end();
     }

@@ -13,7 +13,7 @@ import io.kq.broker.partition.ReplicaSubscription;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.log.slice.LogSlice;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.record.BalancerRun;
@@ -121,7 +121,7 @@ class CatchUpThrottleTest {
         PartitionLeader leader = registry.leaderOf(id(partition));
         int payloadBytes = batchBytes - Batches.opaque(1, 0).sizeBytes();
         for (int i = 0; i < batches; i++) {
-            Offer offer = new Offer(Batches.opaque(1, payloadBytes), Acks.NONE, 0, null);
+            PendingAppend offer = new PendingAppend(Batches.opaque(1, payloadBytes), Acks.NONE, 0, null);
             betweenTicks(
                     () -> {
                         Turn turn = new Turn(clock);

@@ -15,7 +15,7 @@ import io.kq.broker.partition.ReplicaSubscription;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.log.slice.LogSlice;
@@ -107,7 +107,7 @@ class ReplicaSessionTest {
         PartitionLeader leader = registry.leaderOf(partition);
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leader.append(List.of(new Offer(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
+        leader.append(List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
         turn.end();
     }
 

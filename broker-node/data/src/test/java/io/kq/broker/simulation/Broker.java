@@ -11,7 +11,7 @@ import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.replication.CatchUpThrottle;
@@ -165,7 +165,7 @@ final class Broker {
     CompletableFuture<PartitionLog.AppendOutcome> append(
             PartitionLeader leader, BatchBytes batch, AppendOrigin origin) {
         Response response = new Response(new CompletableFuture<>());
-        Offer offer = new Offer(batch, Acks.ALL, SECONDS.toNanos(1), response, true, origin);
+        PendingAppend offer = new PendingAppend(batch, Acks.ALL, SECONDS.toNanos(1), response, true, origin);
         Turn turn = new Turn(cluster.time.clock());
         turn.begin();
         try {

@@ -1,7 +1,7 @@
 package io.kq.broker.simulation;
 
 import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.files.MemoryStore;
+import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.broker.partition.simulation.SimulatedQuorum;
 import io.kq.log.CrashVolume;
 import io.kq.metadata.decision.Registration;
@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** What outlives a broker's process: its volume and its replication checkpoint. */
-final class Machine implements MemoryStore {
+final class Machine implements CheckpointStore {
 
     final int id;
     final CrashVolume volume;

@@ -62,7 +62,7 @@ final class Membership implements MetadataSource {
         long now = cluster.time.millis();
         if (lost != (now - contactMillis > Cluster.SESSION_MILLIS)) {
             lost = !lost;
-            broker.registry.controllerReach(lost);
+            broker.registry.updateControllerLost(lost);
         }
         if (epoch < 0) {
             register();

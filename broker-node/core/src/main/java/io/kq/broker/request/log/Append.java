@@ -37,7 +37,7 @@ public record Append(
          * @param gap the log's rejection of that sequence
          * @return the error for the producer, or empty to append the batch anyway
          */
-        default Optional<RejectedException> judgeFirstBatch(
+        default Optional<RejectedException> checkFirstSequence(
                 RejectedException gap, int leaderEpoch) {
             return Optional.of(gap);
         }

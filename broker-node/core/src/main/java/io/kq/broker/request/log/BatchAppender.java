@@ -3,7 +3,7 @@ package io.kq.broker.request.log;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.request.LogTraffic;
 import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerTable;
@@ -46,7 +46,7 @@ public final class BatchAppender {
     private long bytes;
 
     /** Batches for one partition with the same acks, timeout and origin, and their listeners. */
-    private record PendingWrite(List<Offer> offers, List<Append.Listener> listeners) {}
+    private record PendingWrite(List<PendingAppend> offers, List<Append.Listener> listeners) {}
 
     BatchAppender(LogResources resources, ProduceRules rules, TransactionGate gate) {
         this.resources = resources;
@@ -100,8 +100,8 @@ public final class BatchAppender {
         requireReplicable(stored);
         leader.reads().holds().admit(leader, stored);
         Acks acks = append.acks();
-        Offer offer =
-                new Offer(
+        PendingAppend offer =
+                new PendingAppend(
                         stored,
                         acks,
                         append.timeoutNanos(),
@@ -122,7 +122,7 @@ public final class BatchAppender {
     }
 
     /** Adds a batch that has passed all checks except those of the leader and its log. */
-    void add(PartitionLeader leader, Offer offer, Append.Listener listener) {
+    void add(PartitionLeader leader, PendingAppend offer, Append.Listener listener) {
         PendingWrite write =
                 writes.computeIfAbsent(
                         leader, first -> new PendingWrite(new ArrayList<>(), new ArrayList<>()));
@@ -183,7 +183,7 @@ public final class BatchAppender {
 
     /** Returns how many batches, from {@code first} on, were appended or rejected. */
     private int appendFrom(int first, PartitionLeader leader, PendingWrite write) {
-        List<Offer> offers = write.offers();
+        List<PendingAppend> offers = write.offers();
         int count;
         try {
             count = leader.append(first == 0 ? offers : offers.subList(first, offers.size()), turn);
@@ -221,13 +221,13 @@ public final class BatchAppender {
     private int retryWithAnySequence(
             int index, PartitionLeader leader, PendingWrite write, RejectedException gap) {
         Append.Listener listener = write.listeners().get(index);
-        Optional<RejectedException> rejection = listener.judgeFirstBatch(gap, leader.leaderEpoch());
+        Optional<RejectedException> rejection = listener.checkFirstSequence(gap, leader.leaderEpoch());
         if (rejection.isPresent()) {
             listener.onRejected(rejection.get());
             return 1;
         }
-        Offer offer = write.offers().get(index);
-        Offer again = offer.with(offer.batch(), new AppendOrigin.Continuing(offer.origin()));
+        PendingAppend offer = write.offers().get(index);
+        PendingAppend again = offer.with(offer.batch(), new AppendOrigin.Continuing(offer.origin()));
         return appendFrom(0, leader, new PendingWrite(List.of(again), List.of(listener)));
     }
 

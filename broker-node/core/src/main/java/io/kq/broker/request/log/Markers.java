@@ -6,7 +6,7 @@ import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.request.Change;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -186,8 +186,8 @@ public final class Markers {
         Turn turn = new Turn(resources.clock());
         turn.begin();
         try {
-            Offer offer =
-                    new Offer(
+            PendingAppend offer =
+                    new PendingAppend(
                             marker.toBatch(turn.nowMillis()),
                             Acks.ALL,
                             ACK_TIMEOUT.toNanos(),

@@ -91,7 +91,7 @@ public final class OffsetLookups {
         return onLeader(
                 partition,
                 currentEpoch,
-                log -> compute(!log.isHistoryAtHand(epoch), () -> log.endOfEpoch(epoch)));
+                log -> compute(!log.isEpochLookupHot(epoch), () -> log.endOfEpoch(epoch)));
     }
 
     /**

@@ -46,8 +46,8 @@ final class SingleOutcome implements Append.Listener {
     }
 
     @Override
-    public Optional<RejectedException> judgeFirstBatch(RejectedException gap, int leaderEpoch) {
-        return listener.judgeFirstBatch(gap, leaderEpoch);
+    public Optional<RejectedException> checkFirstSequence(RejectedException gap, int leaderEpoch) {
+        return listener.checkFirstSequence(gap, leaderEpoch);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.kq.broker.request.log;
 
 import io.kq.broker.partition.PartitionLeader;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.log.producer.AppendOrigin;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -54,7 +54,7 @@ final class TransactionGate {
 
     /** A batch with its own copy of its bytes. */
     private record Held(
-            Offer offer, Append.Listener listener, TransactionClaim claim, Reservation memory) {
+            PendingAppend offer, Append.Listener listener, TransactionClaim claim, Reservation memory) {
         RecordBatchHeader header() {
             return offer.batch().header();
         }
@@ -84,11 +84,11 @@ final class TransactionGate {
      * @throws RejectedException OVERLOADED; the listener is not called
      */
     void hold(
-            PartitionLeader leader, Offer offer, Append.Listener listener, TransactionClaim claim) {
+            PartitionLeader leader, PendingAppend offer, Append.Listener listener, TransactionClaim claim) {
         BatchBytes copy = BatchBytes.of(offer.batch().toContiguous());
         Append.Listener once = new SingleOutcome(listener);
-        Offer owned =
-                new Offer(
+        PendingAppend owned =
+                new PendingAppend(
                         offer.batch().isValidated() ? copy.validated() : copy,
                         offer.wanted(),
                         offer.timeoutNanos(),

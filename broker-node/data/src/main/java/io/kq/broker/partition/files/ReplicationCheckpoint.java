@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * The file {@code replication-checkpoint}: the {@link ReplicaMemory} of every replicated partition
  * of this node, a line each. Blocking.
  */
-public final class ReplicationCheckpoint implements MemoryStore {
+public final class ReplicationCheckpoint implements CheckpointStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationCheckpoint.class);
 

@@ -171,7 +171,7 @@ public final class PartitionFollower implements Follower {
     }
 
     /** Whether it is changing its log, so that no other role may use the log yet. */
-    public boolean isCutting() {
+    public boolean isChangingFiles() {
         return state().phase() == Phase.CUTTING;
     }
 

@@ -191,7 +191,7 @@ class PartitionFollowerTest {
         hasFour(4);
         follower.pushed(1, 3, 90, 50, List.of());
         assertThat(take()).isEqualTo("unsubscribe 1");
-        assertThat(follower.isCutting()).isTrue();
+        assertThat(follower.isChangingFiles()).isTrue();
         files.work();
         assertThat(follower.log()).isNotSameAs(log);
         assertThat(follower.log().logStartOffset()).isEqualTo(50);

@@ -12,7 +12,7 @@ import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.tiering.Tiering;
 import io.kq.broker.tiering.TieringConfig;
 import io.kq.log.CrashVolume;
@@ -175,7 +175,7 @@ final class SimulatedNode implements AutoCloseable {
             leader(topic)
                     .append(
                             List.of(
-                                    new Offer(
+                                    new PendingAppend(
                                             batch,
                                             Acks.ALL,
                                             INTERVAL.toNanos(),

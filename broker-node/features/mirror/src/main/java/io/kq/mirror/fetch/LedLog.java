@@ -9,7 +9,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.AckListener;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.request.log.OpenTransaction;
 import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.AppendOutcome;
@@ -185,11 +185,11 @@ public final class LedLog implements CopyLog {
     public void append(List<BatchBytes> batches) {
         Turn turn = new Turn(host.clock());
         for (int from = 0; from < batches.size(); ) {
-            List<Offer> offers = new ArrayList<>();
+            List<PendingAppend> offers = new ArrayList<>();
             for (BatchBytes batch :
                     batches.subList(from, Math.min(batches.size(), from + BATCHES_PER_WRITE))) {
                 offers.add(
-                        new Offer(
+                        new PendingAppend(
                                 batch,
                                 Acks.ALL,
                                 ACK_TIMEOUT.toNanos(),

@@ -50,8 +50,8 @@ class SurvivorForwardIT {
         assertThat(stub.produceOnce(request.build()).getResults(0).hasError()).isFalse();
         metadata.lead("t", 0, 2, List.of(2, 3), List.of(2, 3));
         leader.kill();
-        entry.registry.controllerReach(true);
-        survivor.registry.controllerReach(true);
+        entry.registry.updateControllerLost(true);
+        survivor.registry.updateControllerLost(true);
     }
 
     @AfterEach

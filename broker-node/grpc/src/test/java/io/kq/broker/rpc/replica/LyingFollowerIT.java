@@ -17,7 +17,7 @@ import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.Turn;
 import io.kq.broker.partition.ack.Acks;
-import io.kq.broker.partition.ack.Offer;
+import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.replication.CatchUpThrottle;
 import io.kq.internal.v1.ReplicaProgress;
 import io.kq.internal.v1.ReplicaSubscription;
@@ -118,7 +118,7 @@ class LyingFollowerIT {
     private void append(int bytes) {
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leader().append(List.of(new Offer(Batches.opaque(4, bytes), Acks.NONE, 0, null)), turn);
+        leader().append(List.of(new PendingAppend(Batches.opaque(4, bytes), Acks.NONE, 0, null)), turn);
         turn.end();
     }
 

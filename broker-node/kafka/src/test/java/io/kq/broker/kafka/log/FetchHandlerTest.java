@@ -279,7 +279,7 @@ class FetchHandlerTest {
         assertThat(fetch(topic.fetch(5)).get(0).errorCode())
                 .isEqualTo(Errors.OFFSET_OUT_OF_RANGE.code());
 
-        node.registry.controllerReach(true);
+        node.registry.updateControllerLost(true);
 
         eventually(
                 "a retriable error",

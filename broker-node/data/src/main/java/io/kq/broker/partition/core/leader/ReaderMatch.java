@@ -19,7 +19,7 @@ public final class ReaderMatch {
      * @param ownEpochEnd the start of the first epoch in this log after the consumer's, or the log
      *     end if there is none
      */
-    public static OptionalLong partsAt(long offset, long ownEpochEnd, long logStartOffset) {
+    public static OptionalLong findDivergence(long offset, long ownEpochEnd, long logStartOffset) {
         return offset <= logStartOffset || ownEpochEnd >= offset
                 ? OptionalLong.empty()
                 : OptionalLong.of(ownEpochEnd);

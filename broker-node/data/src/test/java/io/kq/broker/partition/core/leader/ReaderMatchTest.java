@@ -24,10 +24,10 @@ class ReaderMatchTest {
     }
 
     /** As {@code PartitionLog.endOffsetForEpoch} tells the end. */
-    private OptionalLong partsAt(long offset, int lastEpoch) {
+    private OptionalLong findDivergence(long offset, int lastEpoch) {
         var later = epochs.higherEntry(lastEpoch);
         long end = Math.max(later == null ? logEnd : later.getValue(), logStart);
-        return ReaderMatch.partsAt(offset, end, logStart);
+        return ReaderMatch.findDivergence(offset, end, logStart);
     }
 
     @Test
@@ -35,11 +35,11 @@ class ReaderMatchTest {
         epochs.put(1, 0L);
         epochs.put(4, 50L);
         log(0, 100);
-        assertThat(partsAt(0, 1)).isEqualTo(HERE);
-        assertThat(partsAt(50, 1)).isEqualTo(HERE);
-        assertThat(partsAt(100, 4)).isEqualTo(HERE);
-        assertThat(partsAt(30, 4)).as("read again, knowing of more").isEqualTo(HERE);
-        assertThat(partsAt(50, 3)).as("an epoch in which nothing was written").isEqualTo(HERE);
+        assertThat(findDivergence(0, 1)).isEqualTo(HERE);
+        assertThat(findDivergence(50, 1)).isEqualTo(HERE);
+        assertThat(findDivergence(100, 4)).isEqualTo(HERE);
+        assertThat(findDivergence(30, 4)).as("read again, knowing of more").isEqualTo(HERE);
+        assertThat(findDivergence(50, 3)).as("an epoch in which nothing was written").isEqualTo(HERE);
     }
 
     /** All replicas came back empty, and much was written since. */
@@ -47,23 +47,23 @@ class ReaderMatchTest {
     void newLogDivergesAtItsStart() {
         epochs.put(1_000_001, 0L);
         log(0, 500);
-        assertThat(partsAt(100, 1)).hasValue(0);
+        assertThat(findDivergence(100, 1)).hasValue(0);
         log(20, 500);
-        assertThat(partsAt(100, 1)).as("retention was there already").hasValue(20);
+        assertThat(findDivergence(100, 1)).as("retention was there already").hasValue(20);
         epochs.clear();
         log(0, 0);
-        assertThat(partsAt(100, 1)).as("nothing was written yet").hasValue(0);
+        assertThat(findDivergence(100, 1)).as("nothing was written yet").hasValue(0);
     }
 
     @Test
     void truncatedLogDivergesAtTheTruncation() {
         epochs.put(1, 0L);
         log(0, 80);
-        assertThat(partsAt(100, 1)).hasValue(80);
+        assertThat(findDivergence(100, 1)).hasValue(80);
         epochs.put(2, 80L);
         log(0, 300);
-        assertThat(partsAt(100, 1)).hasValue(80);
-        assertThat(partsAt(80, 1)).isEqualTo(HERE);
+        assertThat(findDivergence(100, 1)).hasValue(80);
+        assertThat(findDivergence(80, 1)).isEqualTo(HERE);
     }
 
     /** What is deleted is no loss: there the offset alone decides. */
@@ -71,8 +71,8 @@ class ReaderMatchTest {
     void nothingIsComparedBeforeTheLogsStart() {
         epochs.put(7, 200L);
         log(200, 300);
-        assertThat(partsAt(100, 1)).isEqualTo(HERE);
-        assertThat(partsAt(200, 1)).isEqualTo(HERE);
-        assertThat(partsAt(250, 7)).isEqualTo(HERE);
+        assertThat(findDivergence(100, 1)).isEqualTo(HERE);
+        assertThat(findDivergence(200, 1)).isEqualTo(HERE);
+        assertThat(findDivergence(250, 7)).isEqualTo(HERE);
     }
 }

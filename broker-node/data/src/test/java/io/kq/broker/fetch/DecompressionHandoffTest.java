@@ -8,12 +8,12 @@ import io.kq.protocol.RejectedException;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-class UnpackTurnTest {
+class DecompressionHandoffTest {
 
     @Test
     void aFullQueueRejectsTheSubscription() {
-        UnpackTurn turn =
-                new UnpackTurn(
+        DecompressionHandoff turn =
+                new DecompressionHandoff(
                         task -> {
                             throw new RejectedExecutionException();
                         },

@@ -38,7 +38,7 @@ import java.util.function.Consumer;
  * <p>Invariants of a consumer group, checked before its records are written: a change raises its
  * epoch by at most one, and leaves no partition with two owners (G1).
  */
-final class TurnBatch {
+final class ShardBatchBuilder {
 
     /** The limit of a batch's estimated size. It leaves a margin below the largest Raft entry. */
     static final long BYTES_MAX = 3 << 19;
@@ -76,7 +76,7 @@ final class TurnBatch {
     private record Reply(CompletableFuture<?> future, Consumer<ConsumerGroup> onChanged) {}
 
     /** An operation that did not fit this batch. It returns to the head of the queue. */
-    record Postponed(Consumer<TurnBatch> operation, CompletableFuture<?> reply) {}
+    record Postponed(Consumer<ShardBatchBuilder> operation, CompletableFuture<?> reply) {}
 
     /** The membership changes of one group that are collected but not decided yet. */
     private static final class PendingChange {
@@ -92,7 +92,7 @@ final class TurnBatch {
         }
     }
 
-    TurnBatch(
+    ShardBatchBuilder(
             ShardImage committed,
             GroupDecisions decisions,
             AssignmentPacing pacing,
@@ -114,7 +114,7 @@ final class TurnBatch {
         if (operation.isPartial()) {
             partialCount++;
         }
-        if (operation.standsBeside()) {
+        if (operation.mayOvertakeMembershipChanges()) {
             decide(operation, reply);
         } else {
             decideChanges();
@@ -262,7 +262,7 @@ final class TurnBatch {
                     new ArrayList<>(
                             GroupRecords.between(pending.known.consumerGroup(), after, nowMillis));
             GroupImage current = workingImage.groupOrEmpty(after.id());
-            change.addAll(decisions.lookAtTopics(current, pending.change, after));
+            change.addAll(decisions.knownTopicsUpdate(current, pending.change, after));
             change.addAll(pending.besides);
             if (tryAddRecords(change)) {
                 pacing.onAccepted(pending.change.before(), after);

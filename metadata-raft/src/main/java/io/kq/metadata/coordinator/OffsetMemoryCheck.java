@@ -16,7 +16,7 @@ import java.util.Optional;
  * commit that needs no more memory than the offset it replaces is always accepted, so existing
  * consumers keep working (rule 14). Single thread, single use.
  */
-final class OffsetRoom {
+final class OffsetMemoryCheck {
 
     private final GroupImage group;
     private final ShardLimits limits;
@@ -31,7 +31,7 @@ final class OffsetRoom {
      * Earlier commits of the same batch may be missing from {@code image}. The size limit of a
      * batch bounds the resulting excess.
      */
-    OffsetRoom(ShardImage image, String groupId, ShardLimits limits) {
+    OffsetMemoryCheck(ShardImage image, String groupId, ShardLimits limits) {
         this.group = image.groupOrEmpty(groupId);
         // Every path that stores an offset asks for room first.
         group.requireCommittedOffsets();
@@ -51,7 +51,7 @@ final class OffsetRoom {
         CommittedOffset known = group.offsets().get(partition);
         long growth = next.heldBytes() - (known == null ? 0 : known.heldBytes());
         if (growth > 0 && addedBytes + growth > bytesMax() - usage.used()) {
-            return Optional.of(CoordinatorRefusals.tooManyOffsets(bytesMax()));
+            return Optional.of(CoordinatorErrors.tooManyOffsets(bytesMax()));
         }
         addedBytes += growth;
         return Optional.empty();
@@ -71,7 +71,7 @@ final class OffsetRoom {
         if (!fits) {
             throw new RejectedException(
                     ErrorCode.LIMIT_EXCEEDED,
-                    CoordinatorRefusals.tooManyOffsets(bytesMax()).getMessage());
+                    CoordinatorErrors.tooManyOffsets(bytesMax()).getMessage());
         }
     }
 }

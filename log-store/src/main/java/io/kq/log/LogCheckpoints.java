@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * missing. That is how a lost directory is distinguished from a new partition. Thread-safe; methods
  * block.
  */
-final class CheckpointBook {
+final class LogCheckpoints {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CheckpointBook.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogCheckpoints.class);
 
     /** An upper estimate for one line of the checkpoint file. */
     private static final int LINE_BYTES = 160;
@@ -39,7 +39,7 @@ final class CheckpointBook {
     /** The contents of the file. Guarded by this. */
     private Checkpoint written;
 
-    private CheckpointBook(
+    private LogCheckpoints(
             StoreLayout layout, LogFiles files, boolean cleanShutdown, Checkpoint written) {
         this.layout = layout;
         this.files = files;
@@ -53,7 +53,7 @@ final class CheckpointBook {
      *
      * @param hasPartitions whether the directory has data, so that a checkpoint should exist
      */
-    static CheckpointBook open(StoreLayout layout, LogFiles files, boolean hasPartitions)
+    static LogCheckpoints open(StoreLayout layout, LogFiles files, boolean hasPartitions)
             throws IOException {
         Optional<Checkpoint> found = Checkpoint.read(layout.checkpoint());
         if (found.isEmpty() && hasPartitions) {
@@ -64,7 +64,7 @@ final class CheckpointBook {
                         ? CleanMarker.matches(layout.cleanMarker(), found.get())
                         : !hasPartitions;
         CleanMarker.remove(files, layout.cleanMarker());
-        return new CheckpointBook(layout, files, clean, found.orElse(Checkpoint.empty()));
+        return new LogCheckpoints(layout, files, clean, found.orElse(Checkpoint.empty()));
     }
 
     /** Whether the last shutdown was clean. Also true for a directory that was never used. */

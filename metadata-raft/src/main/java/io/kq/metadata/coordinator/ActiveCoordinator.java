@@ -1,6 +1,6 @@
 package io.kq.metadata.coordinator;
 
-import static io.kq.metadata.coordinator.CoordinatorRefusals.notCoordinator;
+import static io.kq.metadata.coordinator.CoordinatorErrors.notCoordinator;
 
 import io.kq.metadata.batching.BatchQueue;
 import io.kq.metadata.completion.TransactionEnvironment;
@@ -35,10 +35,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariant: the responses of a batch are sent only after the committed image includes it.
  */
-final class CoordinatorTenure
-        implements OperationQueue, BatchQueue.Owner<CoordinatorTenure.Waiting> {
+final class ActiveCoordinator
+        implements OperationQueue, BatchQueue.Owner<ActiveCoordinator.Waiting> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(CoordinatorTenure.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ActiveCoordinator.class);
 
     private static final Duration TICK = Duration.ofMillis(100);
 
@@ -58,7 +58,7 @@ final class CoordinatorTenure
     private static final int QUEUE_MAX = 100_000;
 
     /** A queued operation, as a function that adds it to a batch, and its caller's future. */
-    record Waiting(Consumer<TurnBatch> operation, CompletableFuture<?> reply) {}
+    record Waiting(Consumer<ShardBatchBuilder> operation, CompletableFuture<?> reply) {}
 
     private final int shard;
     private final String name;
@@ -101,7 +101,7 @@ final class CoordinatorTenure
     /**
      * @param requestRestart run at most once, when a batch's outcome is unknown
      */
-    CoordinatorTenure(
+    ActiveCoordinator(
             int shard,
             long term,
             CoordinatorPorts ports,
@@ -175,10 +175,10 @@ final class CoordinatorTenure
      * Extends all timers by the delay of a late tick. The loop or the process was paused, so
      * heartbeats from that time may still be unread.
      */
-    private void forgive(long now) {
+    private void extendTimers(long now) {
         long late = now - tickNanos;
         if (late >= TICK.toNanos()) {
-            services.forEach(service -> service.forgive(late));
+            services.forEach(service -> service.extendTimers(late));
         }
     }
 
@@ -220,7 +220,7 @@ final class CoordinatorTenure
             return;
         }
         long now = ports.clock().nanoTime();
-        forgive(now);
+        extendTimers(now);
         services.forEach(ShardService::tick);
         checkAclChanges();
         review.tick();
@@ -329,7 +329,7 @@ final class CoordinatorTenure
             return;
         }
         nowMillis = Math.max(nowMillis, ports.clock().epochMillis());
-        TurnBatch batch = newBatch(image);
+        ShardBatchBuilder batch = newBatch(image);
         int clientCount = decideAll(batch);
         lastEntry = BatchTiming.LastEntry.NONE;
         ports.decisions().patterns().resume(ports.loop(), ports.clock());
@@ -342,15 +342,15 @@ final class CoordinatorTenure
         review.queueStep();
     }
 
-    private TurnBatch newBatch(ShardImage image) {
-        return new TurnBatch(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
+    private ShardBatchBuilder newBatch(ShardImage image) {
+        return new ShardBatchBuilder(image, ports.decisions(), pacing(), ports.clock(), nowMillis);
     }
 
     /**
      * Fills the batch from the queue. Returns how many clients it responds to, or 0 if the next
      * batch must not linger.
      */
-    private int decideAll(TurnBatch batch) {
+    private int decideAll(ShardBatchBuilder batch) {
         int count =
                 queue.drain(
                         OPERATIONS_PER_BATCH_MAX,
@@ -376,7 +376,7 @@ final class CoordinatorTenure
                 : 0;
     }
 
-    private void submit(TurnBatch batch, int clientCount) {
+    private void submit(ShardBatchBuilder batch, int clientCount) {
         ShardBatch records = new ShardBatch(term, sequence + 1, nowMillis, batch.records());
         queue.submit(
                 () -> ports.log().apply(records),
@@ -395,7 +395,7 @@ final class CoordinatorTenure
         requestRestart.run();
     }
 
-    private void onApplied(TurnBatch batch, int clientCount) {
+    private void onApplied(ShardBatchBuilder batch, int clientCount) {
         Invariant.checkOnLoop(ports.loop(), name);
         sequence++;
         lastCommitNanos = ports.clock().nanoTime() - queue.submittedNanos();

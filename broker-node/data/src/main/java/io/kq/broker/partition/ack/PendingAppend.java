@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param listener null if nobody waits ({@link Acks#NONE})
  * @param needsMinIsr whether it is rejected below {@code min.insync.replicas}
  */
-public record Offer(
+public record PendingAppend(
         BatchBytes batch,
         Acks wanted,
         long timeoutNanos,
@@ -26,7 +26,7 @@ public record Offer(
         AppendOrigin origin) {
 
     /** A producer's offer that is rejected below {@code min.insync.replicas}. */
-    public Offer(BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
+    public PendingAppend(BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
         this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);
     }
 
@@ -35,14 +35,14 @@ public record Offer(
      * write.
      */
     public static List<AppendOutcome> append(
-            List<Offer> offers, PartitionLog log, int leaderEpoch, long nowMillis) {
+            List<PendingAppend> offers, PartitionLog log, int leaderEpoch, long nowMillis) {
         AppendOrigin origin = offers.get(0).origin;
         return origin instanceof AppendOrigin.Producer
                 ? log.appendRun(batches(offers), leaderEpoch, nowMillis)
                 : log.transactions().append(batches(offers), origin, leaderEpoch, nowMillis);
     }
 
-    private static List<BatchBytes> batches(List<Offer> offers) {
+    private static List<BatchBytes> batches(List<PendingAppend> offers) {
         List<BatchBytes> batches = new ArrayList<>(offers.size());
         for (int i = 0; i < offers.size(); i++) {
             batches.add(offers.get(i).batch());
@@ -51,12 +51,12 @@ public record Offer(
     }
 
     /** A copy with other bytes and another origin. */
-    public Offer with(BatchBytes bytes, AppendOrigin newOrigin) {
-        return new Offer(bytes, wanted, timeoutNanos, listener, needsMinIsr, newOrigin);
+    public PendingAppend with(BatchBytes bytes, AppendOrigin newOrigin) {
+        return new PendingAppend(bytes, wanted, timeoutNanos, listener, needsMinIsr, newOrigin);
     }
 
     /** Whether both have the same options and origin, so that they can be appended together. */
-    public boolean isLike(Offer other) {
+    public boolean isLike(PendingAppend other) {
         return wanted == other.wanted
                 && timeoutNanos == other.timeoutNanos
                 && needsMinIsr == other.needsMinIsr
@@ -64,7 +64,7 @@ public record Offer(
     }
 
     /** Enqueues the listener, if there is one, after the batch was appended. */
-    public void waitIn(AckQueue queue, AppendOutcome outcome, long deadlineNanos) {
+    public void enqueueIn(AckQueue queue, AppendOutcome outcome, long deadlineNanos) {
         if (listener != null) {
             queue.add(wanted, new WaitingAck(outcome, deadlineNanos, listener));
         }

@@ -32,15 +32,15 @@ import org.slf4j.LoggerFactory;
  * A pause of the controller must not count against the brokers, so a late tick restarts every
  * session timeout.
  */
-final class SessionKeeper {
+final class BrokerSessionTracker {
 
-    private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerSessionTracker.class);
 
     private static final Backoff REDIAL = Backoff.ofMillis(10, 60_000);
 
     private static final Duration STALL_RECHECK = Duration.ofMillis(100);
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final ControllerPorts ports;
     private final String clusterId;
     private final long sessionNanos;
@@ -57,8 +57,8 @@ final class SessionKeeper {
      * @param onTransition runs after a broker is fenced or unfenced, or its leaderships are moved
      *     for a controlled shutdown
      */
-    SessionKeeper(
-            ControllerTenure tenure,
+    BrokerSessionTracker(
+            ControllerWritePath tenure,
             ControllerPorts ports,
             String clusterId,
             Duration session,

@@ -1,7 +1,7 @@
 package io.kq.log.slice;
 
 import io.kq.log.segment.BatchRange;
-import io.kq.log.segment.KeptBytes;
+import io.kq.log.segment.TailBuffer;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RecentBytes;
 import io.kq.log.segment.Segment;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * A slice of recently appended batches, which is served from the log's {@link RecentBytes} cache
  * without file I/O. It holds a reference to the buffer until it is closed.
  */
-public final class KeptSlice implements LogSlice {
+public final class TailBufferSlice implements LogSlice {
 
     private final BatchRange range;
-    private final KeptBytes bytes;
+    private final TailBuffer bytes;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Takes over one reference to {@code bytes}. */
-    private KeptSlice(BatchRange range, KeptBytes bytes) {
+    private TailBufferSlice(BatchRange range, TailBuffer bytes) {
         this.range = range;
         this.bytes = bytes;
     }
@@ -31,13 +31,13 @@ public final class KeptSlice implements LogSlice {
      *
      * @param tail the end of the log; it may be slightly stale
      */
-    public static @Nullable KeptSlice find(
+    public static @Nullable TailBufferSlice find(
             RecentBytes recent, LogTail tail, Segment segment, @Nullable BatchRange range) {
         if (range == null || range.sizeBytes() == 0) {
             return null;
         }
-        KeptBytes kept = recent.find(tail, segment.baseOffset(), range);
-        return kept == null ? null : new KeptSlice(range, kept);
+        TailBuffer kept = recent.find(tail, segment.baseOffset(), range);
+        return kept == null ? null : new TailBufferSlice(range, kept);
     }
 
     @Override

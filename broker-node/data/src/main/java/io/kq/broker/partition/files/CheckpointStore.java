@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Stores the replication checkpoint across restarts. Blocking; one call at a time. */
-public interface MemoryStore {
+public interface CheckpointStore {
 
     /** What was last written; empty if that is missing or damaged. */
     Optional<Map<TopicIdPartition, ReplicaMemory>> read();

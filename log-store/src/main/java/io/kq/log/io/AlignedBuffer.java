@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /**
  * A direct buffer for one read from a segment, aligned for direct I/O. It has one owner at a time.
  */
-public final class PieceMemory {
+public final class AlignedBuffer {
 
     /** The size of the largest read, which is what a consumer is sent at a time. */
     public static final int BYTES_MAX = 1 << 20;
@@ -27,7 +27,7 @@ public final class PieceMemory {
 
     private final ByteBuffer blocks;
 
-    private PieceMemory(ByteBuffer blocks) {
+    private AlignedBuffer(ByteBuffer blocks) {
         this.blocks = blocks;
     }
 
@@ -39,13 +39,13 @@ public final class PieceMemory {
      * @param count 1 to {@link #TOGETHER_MAX}
      * @throws OutOfMemoryError at the JVM's direct memory limit
      */
-    public static List<PieceMemory> make(int count) {
+    public static List<AlignedBuffer> make(int count) {
         int pages = (count * SIZE_BYTES + HUGE_PAGE_BYTES - 1) / HUGE_PAGE_BYTES;
         ByteBuffer all =
                 ByteBuffer.allocateDirect((pages + 1) * HUGE_PAGE_BYTES)
                         .alignedSlice(HUGE_PAGE_BYTES);
         return IntStream.range(0, count)
-                .mapToObj(i -> new PieceMemory(all.slice(i * SIZE_BYTES, SIZE_BYTES)))
+                .mapToObj(i -> new AlignedBuffer(all.slice(i * SIZE_BYTES, SIZE_BYTES)))
                 .toList();
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * decompression thread. If another thread is draining it at that moment, the subscription repeats
  * its request.
  */
-final class UnpackTurn {
+final class DecompressionHandoff {
 
     private final Executor threads;
     private final Runnable wake;
@@ -27,7 +27,7 @@ final class UnpackTurn {
      * @param threads must not run a task on the submitting thread, which would then stay allowed to
      *     decompress large batches
      */
-    UnpackTurn(Executor threads, Runnable wake) {
+    DecompressionHandoff(Executor threads, Runnable wake) {
         this.threads = threads;
         this.wake = wake;
     }

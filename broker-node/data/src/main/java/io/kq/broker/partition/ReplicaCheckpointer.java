@@ -1,7 +1,7 @@
 package io.kq.broker.partition;
 
 import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.files.MemoryStore;
+import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
@@ -23,15 +23,15 @@ import org.slf4j.LoggerFactory;
  * partition on this node. The checkpoint also tells the next process which replicas may be in an
  * offline data directory. Runs on the registry's event loop, and saves in the background.
  */
-final class ReplicaMemories {
+final class ReplicaCheckpointer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaMemories.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheckpointer.class);
 
     /** As in Kafka. A stale high watermark is safe: elections compare the logs themselves. */
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
 
     private final int nodeId;
-    private final MemoryStore store;
+    private final CheckpointStore store;
     private final Executor background;
 
     /** What the previous process saved, until a replica claims it. */
@@ -50,9 +50,9 @@ final class ReplicaMemories {
     private long dueNanos;
 
     /** Blocking: reads the store. */
-    ReplicaMemories(
+    ReplicaCheckpointer(
             int nodeId,
-            MemoryStore store,
+            CheckpointStore store,
             Executor background,
             boolean severalDirectories,
             long nowNanos) {

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * earlier records of its batch. The next batch starts only after this one is applied, so nothing is
  * ever rolled back.
  */
-final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
+final class ControllerWritePath implements BatchQueue.Owner<PendingOperation<?>> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ControllerTenure.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerWritePath.class);
 
     /**
      * The time limit for deciding one batch. It allows a thousand new topics, even before the JIT
@@ -61,7 +61,7 @@ final class ControllerTenure implements BatchQueue.Owner<PendingOperation<?>> {
      *
      * @param onUnknownOutcome runs at most once, when the outcome of a batch is unknown
      */
-    ControllerTenure(
+    ControllerWritePath(
             long term, ControllerPorts ports, ControllerConfig config, Runnable onUnknownOutcome) {
         this.term = term;
         this.ports = ports;

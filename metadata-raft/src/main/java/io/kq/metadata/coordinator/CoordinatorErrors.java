@@ -13,9 +13,9 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
 /** The errors with which a coordinator rejects requests. */
-final class CoordinatorRefusals {
+final class CoordinatorErrors {
 
-    private CoordinatorRefusals() {}
+    private CoordinatorErrors() {}
 
     static RejectedException notCoordinator(int shard) {
         return new RejectedException(

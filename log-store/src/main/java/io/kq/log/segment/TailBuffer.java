@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A reference-counted buffer from the {@link TailMemory} pool, with a copy of consecutive batches
  * of one segment. One appender adds batches, and any thread that holds a reference may read them.
  */
-public final class KeptBytes {
+public final class TailBuffer {
 
     private final TailMemory memory;
     private final ByteBuffer bytes;
@@ -24,7 +24,7 @@ public final class KeptBytes {
     private volatile int size;
     private volatile boolean read;
 
-    KeptBytes(TailMemory memory, ByteBuffer bytes, LogTail start) {
+    TailBuffer(TailMemory memory, ByteBuffer bytes, LogTail start) {
         this.memory = memory;
         this.bytes = bytes;
         this.start = start;

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * have lost committed records (rule 24). It starts unclean elections where a topic allows them
  * (rule 25), and moves leadership back to preferred leaders to restore the balance (rule 26).
  */
-final class LeaderKeeper {
+final class PeriodicElections {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderKeeper.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicElections.class);
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
@@ -39,7 +39,7 @@ final class LeaderKeeper {
     /** The most partitions in one log survey. The rest wait for the next. */
     private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
-    private final ControllerTenure tenure;
+    private final ControllerWritePath tenure;
     private final ReplicaRules rules;
     private final Consumer<MetadataRecord> comparisonObserver;
     private final LogSurveys surveys;
@@ -57,8 +57,8 @@ final class LeaderKeeper {
     private boolean surveying;
     private boolean restoring;
 
-    LeaderKeeper(
-            ControllerTenure tenure,
+    PeriodicElections(
+            ControllerWritePath tenure,
             ControllerPorts ports,
             ControllerConfig config,
             ReplicaRules rules,
@@ -79,7 +79,7 @@ final class LeaderKeeper {
     }
 
     /** Runs the next check at the next tick instead of after the full interval. */
-    void lookSoon() {
+    void checkSoon() {
         lastCheckNanos -= CHECK_INTERVAL.toNanos();
     }
 
@@ -90,7 +90,7 @@ final class LeaderKeeper {
         unclean.check(image, nowNanos);
         restorePreferred(image, nowNanos);
         if (preferredScan.isMidPass()) {
-            lookSoon();
+            checkSoon();
         }
     }
 
@@ -159,7 +159,7 @@ final class LeaderKeeper {
         surveying = false;
         surveys.requestDeletions(partitions, tenure.image());
         if (comparisonLog.log(partitions, lastCheckNanos)) {
-            lookSoon();
+            checkSoon();
         }
     }
 
