@@ -92,7 +92,7 @@ PROCESSES = {
 # The fault run judges recovery times, and a build uses all cores.
 WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", "system-tests/release/faults-after-upgrade.sh", ".ci/in-copy")
 
-# Outside the default build. docs/internals/testing.md has their commands.
+# Outside the default build. system-tests/README.md has their commands.
 SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-tests/kafka-conformance")
 # A search for failing seeds, a measurement, and a suite that needs Wine.
 MANUAL_CLASSES = ("FreshSeeds", "TierHeapScenario", "WindowsSuite")

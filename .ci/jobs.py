@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the tests that `mvn verify` leaves out, as they were last built. See docs/internals/testing.md.
+"""Runs the tests that `mvn verify` leaves out, as they were last built. See system-tests/README.md.
 
 Each job's output and JUnit reports go to target/ci, and so does a durations.txt that can replace the one beside this file.
 CI_WORKERS sets how many jobs run at a time. A rotating job is also due if its source differs from the revision CI_BASE
@@ -176,7 +176,7 @@ def main() -> int:
         record_maven(catalog.failed_in_maven(ROOT, catalog.modules(ROOT)) + missed)
         problems += missed
     if problems:
-        sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see docs/internals/testing.md")
+        sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see system-tests/README.md")
     if options.check_reports:
         return 0
     jobs = catalog.find_jobs(classes, read_durations())

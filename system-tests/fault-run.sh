@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The fault run: three nodes, several workloads, a schedule of faults, and all checkers. See docs/internals/fault-run.md.
+# The fault run: three nodes, several workloads, a schedule of faults, and all checkers. See system-tests/fault-run.md.
 #
 #   system-tests/fault-run.sh list                  the schedules, features, clients and operations
 #   system-tests/fault-run.sh [OPTION...]           one schedule; the seed chooses whatever no option sets

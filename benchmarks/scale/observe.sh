@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures what a one-topic client, the kq command, the console and /metrics cost in a running cluster.
 # Prints tab-separated lines of figure, size, value and unit. Exits 1 if a measurement failed, after printing the others.
-# The method is in docs/internals/scale-observe.md.
+# The method is in benchmarks/scale/observe.md.
 #
 #   benchmarks/scale/observe.sh CLIENT_ADDRESS ADMIN_HTTP_ADDRESS PARTITIONS TOPIC
 #

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the control plane: three voter processes and up to 500 lightweight brokers with up to 1,000,000 partitions.
-# The method is in docs/internals/scale-quorum.md.
+# The method is in benchmarks/scale/quorum.md.
 #
 #   benchmarks/scale/quorum.sh                          all sizes; rewrites benchmarks/results/scale-quorum.txt
 #   benchmarks/scale/quorum.sh --quick                  one small size, without observe.sh; prints only
