@@ -1,6 +1,6 @@
 package io.kq.broker.partition.core.share;
 
-/** What a member says about a record that it holds. The order is that of Kafka's ids. */
+/** The outcome that a member reports for a record that it holds. The ordinals are Kafka's ids. */
 public enum AcknowledgeType {
     /** The offset has no record. */
     GAP,

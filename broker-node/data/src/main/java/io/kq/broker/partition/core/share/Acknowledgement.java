@@ -8,7 +8,7 @@ import java.util.List;
  * One outcome for the offsets from {@code firstOffset} to {@code lastOffset}, inclusive.
  *
  * @param receipt the {@link Receipt} of their delivery
- * @param delayMillis of a release, before the next delivery; or {@link #GROUP_BACKOFF}
+ * @param delayMillis for a release, the delay before the next delivery; or {@link #GROUP_BACKOFF}
  */
 public record Acknowledgement(
         long firstOffset, long lastOffset, AcknowledgeType type, long receipt, long delayMillis) {
@@ -19,7 +19,9 @@ public record Acknowledgement(
         this(firstOffset, lastOffset, type, receipt, GROUP_BACKOFF);
     }
 
-    /** For whichever delivery the member holds. */
+    /**
+     * An acknowledgement without a receipt, which applies to whichever delivery the member holds.
+     */
     public Acknowledgement(long firstOffset, long lastOffset, AcknowledgeType type) {
         this(firstOffset, lastOffset, type, Receipt.NONE);
     }

@@ -17,19 +17,19 @@ public record AcquireRequest(
         long pacedMax,
         long taken) {
 
-    /** For a whole response, without regard to the member's pace and its other partitions. */
+    /** A request for a whole response, which ignores the member's pace and its other partitions. */
     public AcquireRequest(
             String memberId, long recordsMax, boolean exact, boolean acquiresMarkers) {
         this(memberId, recordsMax, exact, acquiresMarkers, new Workload(), Long.MAX_VALUE, 0);
     }
 
-    /** The same at the pace of a member. */
+    /** Returns this request, limited to the member's current window. */
     public AcquireRequest pacedBy(Workload member) {
         return new AcquireRequest(
                 memberId, recordsMax, exact, acquiresMarkers, member, member.window(), taken);
     }
 
-    /** What is left of it once the response has this many records. */
+    /** The remainder of this request once the response has this many records. */
     public AcquireRequest after(long records) {
         return new AcquireRequest(
                 memberId,

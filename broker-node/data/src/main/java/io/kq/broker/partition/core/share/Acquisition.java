@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One fetch's pass over the batches that were read for it. It acquires records in the order of
- * their offsets, and finishes the offsets that have nothing to deliver.
+ * One fetch's pass over the batches that were read for it. It acquires records in offset order:
+ * first the available ones below the queue's end offset, and then new ones. Offsets that have
+ * nothing to deliver, such as compaction gaps, are finished.
  */
 final class Acquisition {
 
@@ -43,7 +44,8 @@ final class Acquisition {
     }
 
     /**
-     * Acquires from the unfinished records that were read, and leaves {@code target} after them.
+     * Acquires from the unfinished records that were read, and advances {@code target} to the end
+     * of the read.
      */
     void redeliver(Ranges deliverable, long fetchOffset, Rewrite target) {
         target.keepBefore(fetchOffset);
@@ -103,7 +105,8 @@ final class Acquisition {
     /**
      * Acquires records that were never delivered.
      *
-     * @param softRoom may be exceeded to finish a batch
+     * @param softRoom the records that the group's limit allows, which may be exceeded to finish a
+     *     batch
      * @return the first offset that remains undelivered
      */
     long deliver(long from, long softRoom, long hardRoom, Rewrite target) {
@@ -140,7 +143,7 @@ final class Acquisition {
                 Range part =
                         range.over(at, at + taken).acquiredBy(request.memberId(), deadlineMillis);
                 target.accept(part);
-                report(part);
+                addAcquired(part);
                 at += taken;
             }
         }
@@ -148,8 +151,9 @@ final class Acquisition {
     }
 
     /**
-     * A marker is delivered once at most, so that it never reaches the delivery limit. A paced
-     * fetch gets none: Kafka's consumer waits out its poll after a response without records.
+     * Whether the batch is delivered. A transaction marker is delivered at most once, so that it
+     * never reaches the delivery limit. With fair delivery it is never delivered, because Kafka's
+     * consumer waits out its poll timeout after a response without records.
      */
     private boolean delivers(LogBatch batch, Range range) {
         return switch (batch.content()) {
@@ -160,7 +164,7 @@ final class Acquisition {
         };
     }
 
-    private void report(Range part) {
+    private void addAcquired(Range part) {
         locked.add(part);
         count += part.count();
         long first = part.start();

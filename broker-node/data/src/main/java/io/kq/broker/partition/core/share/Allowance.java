@@ -3,11 +3,11 @@ package io.kq.broker.partition.core.share;
 import io.kq.broker.partition.core.share.Losses.Suspicion;
 
 /**
- * What fairness lets one fetch acquire.
+ * The limits that the {@link Dispatcher} sets on what one fetch may acquire.
  *
- * @param recordsMax also within a batch
- * @param highest the highest suspicion of a record
- * @param isolates whether the response can still be left to records that need it for themselves
+ * @param recordsMax a limit that also applies within a batch
+ * @param highest the highest suspicion that an acquired record may have
+ * @param isolates whether the fetch may acquire records that need a response of their own
  */
 record Allowance(long recordsMax, Suspicion highest, boolean isolates) {
 
@@ -26,7 +26,7 @@ record Allowance(long recordsMax, Suspicion highest, boolean isolates) {
         return admits(rules.suspicion(range)) && (isolates || rules.isolatedCount(range) == 0);
     }
 
-    /** The first available record that it admits; -1: none. */
+    /** The offset of the first available record that this allowance admits, or -1. */
     long firstIn(Ranges ranges, ShareRules rules) {
         if (ranges.suspects() == 0 && isolates) {
             return admits(Suspicion.NONE) ? ranges.firstAvailable() : -1;

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts the keys that have more than one unfinished record, and knows the first thousand by name.
+ * Statistics on the keys that have more than one unfinished record, for reports. It counts all such
+ * keys, and tracks up to a thousand of them individually.
  */
 final class BlockedKeys {
     private static final int NAMED_MAX = 1_000;

@@ -4,9 +4,10 @@ import io.kq.broker.partition.core.share.Range.State;
 import io.kq.protocol.DeliveryTime;
 
 /**
- * What holds a record back before its first delivery.
+ * The settings that can postpone a record's first delivery: a delay, and key order.
  *
- * @param delayMillis after its timestamp; {@link #NO_DELAYS}: its delivery time is ignored too
+ * @param delayMillis the delay after a record's timestamp. With {@link #NO_DELAYS}, the record's
+ *     own delivery time is ignored too.
  * @param retentionMillis how long after its timestamp a record is kept; negative: unlimited
  * @param byKey whether it waits for the earlier records with its key
  */
@@ -42,14 +43,14 @@ public record Deferral(long delayMillis, long retentionMillis, boolean byKey) {
     }
 
     /**
-     * Whether retention would delete every record. None is scheduled then, until a config is
-     * corrected.
+     * Whether the delay exceeds the retention, so that every record would be deleted before it is
+     * due. No record is scheduled until one of the configs is corrected.
      */
     public boolean outlastsRetention() {
         return retentionMillis >= 0 && delayMillis > retentionMillis;
     }
 
-    /** The record in its first state. */
+    /** The range with which the record enters the queue: available, scheduled or archiving. */
     Range admitted(Preview.Entry record, boolean deadLetters, long nowMillis) {
         State state = firstState(record, deadLetters, nowMillis);
         long deadline =
@@ -72,7 +73,8 @@ public record Deferral(long delayMillis, long retentionMillis, boolean byKey) {
         if (dueMillis <= nowMillis) {
             return State.AVAILABLE;
         }
-        // Without a dead letter it would be gone, although a longer retention can still save it.
+        // Without a dead-letter topic, archiving would lose a record that a longer retention can
+        // still save.
         return deadLetters
                         && retentionMillis >= 0
                         && record.deliverAtMillis() - sentMillis(record, nowMillis)

@@ -3,10 +3,10 @@ package io.kq.broker.partition.core.share;
 import java.util.List;
 
 /**
- * The records that a {@link Deferral} holds back, as far as the leader has looked ahead.
+ * Counts of the records that a {@link Deferral} postpones, as far as the leader has looked ahead.
  *
- * @param scheduled their time has not come
- * @param blocked they wait only for an earlier record with their key
+ * @param scheduled the records whose delivery time has not come
+ * @param blocked the records that wait only for an earlier record with their key
  * @param mostBlocked a few of those keys, the one with the most records first
  */
 public record Deferred(long scheduled, long blocked, long blockedKeys, List<Key> mostBlocked) {

@@ -4,19 +4,26 @@ import io.kq.broker.partition.core.share.Losses.Suspicion;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Divides a queue's records among the members that fetch from it. */
+/**
+ * Divides a queue's records among the members that fetch from it, by giving each fetch an {@link
+ * Allowance}. It applies only with fair delivery or key order. It also picks the one member that is
+ * reserved for a record's final trial (see {@link Losses}).
+ */
 final class Dispatcher {
 
-    /** A member counts for one to two such periods after it has asked for records. */
+    /** A member counts as active for one to two such periods after its last fetch. */
     private static final long PERIOD_MILLIS = 2_000;
 
-    /** A candidate that has not asked for this long is busy, and another may be idle. */
+    /** A candidate that has not fetched for this long is busy, so another member may replace it. */
     private static final long CANDIDATE_MILLIS = 500;
 
-    /** For each member, so that a partition causes at most 200 repeated fetches a second. */
+    /**
+     * The wait, per member, after which a fetch is stale. It limits a partition to 200 repeated
+     * fetches a second.
+     */
     private static final long FRESH_MILLIS = 5;
 
-    private final Map<String, Long> askedMillis = new HashMap<>();
+    private final Map<String, Long> lastFetchMillis = new HashMap<>();
     private long sweptMillis;
 
     /** The one member that is reserved for a final trial, while the others work on. */
@@ -40,7 +47,7 @@ final class Dispatcher {
         if (!rules.isFair() && !rules.deferral().byKey()) {
             return Allowance.ANY;
         }
-        int members = onAsked(request.memberId(), nowMillis);
+        int members = onFetch(request.memberId(), nowMillis);
         long even = Math.max(1, parallelMax / members);
         long keysMax = rules.deferral().byKey() ? even : Long.MAX_VALUE;
         if (!rules.isFair()) {
@@ -68,25 +75,27 @@ final class Dispatcher {
     }
 
     /**
-     * Whether the member of a fetch that has waited so long may have started a job of another
+     * Whether a fetch has waited so long that its member may have started a job from another
      * broker, while another member is idle.
      */
     boolean isStale(ShareRules rules, long waitedMillis) {
         Fairness fairness = rules.fairness();
-        int members = askedMillis.size();
+        int members = lastFetchMillis.size();
         return fairness != null
                 && fairness.spread()
                 && members > 1
                 && waitedMillis >= members * FRESH_MILLIS;
     }
 
-    private int onAsked(String memberId, long nowMillis) {
+    private int onFetch(String memberId, long nowMillis) {
         if (nowMillis - sweptMillis >= PERIOD_MILLIS) {
-            askedMillis.values().removeIf(asked -> nowMillis - asked > PERIOD_MILLIS);
+            lastFetchMillis
+                    .values()
+                    .removeIf(fetchMillis -> nowMillis - fetchMillis > PERIOD_MILLIS);
             sweptMillis = nowMillis;
         }
-        askedMillis.put(memberId, nowMillis);
-        return askedMillis.size();
+        lastFetchMillis.put(memberId, nowMillis);
+        return lastFetchMillis.size();
     }
 
     private boolean nominate(String memberId, long nowMillis) {
@@ -99,13 +108,15 @@ final class Dispatcher {
     }
 
     void onLeft(String memberId) {
-        askedMillis.remove(memberId);
+        lastFetchMillis.remove(memberId);
         if (memberId.equals(candidate)) {
             candidateUntilMillis = 0;
         }
     }
 
-    /** When another member can become the candidate; {@link Long#MAX_VALUE}: it can already. */
+    /**
+     * When another member can become the candidate, or {@link Long#MAX_VALUE} if one can already.
+     */
     long nextDeadlineMillis(long nowMillis) {
         return candidateUntilMillis > nowMillis ? candidateUntilMillis : Long.MAX_VALUE;
     }

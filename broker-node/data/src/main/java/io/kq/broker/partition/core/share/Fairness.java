@@ -10,8 +10,8 @@ public record Fairness(boolean spread) {
     public static final Fairness ONE_BROKER = new Fairness(false);
 
     /**
-     * No record is given up with fewer strikes, whatever the delivery limit is: one can be a
-     * restart.
+     * The fewest strikes with which a loss archives a record, whatever the delivery limit is. A
+     * single strike can be an ordinary restart of the worker.
      */
     static final int STRIKES_MIN = 2;
 }

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The offsets after a queue's end offset that its group finished elsewhere. The queue treats them
- * as offsets without a record.
+ * The offsets beyond a queue's end offset that its group has already finished elsewhere. The queue
+ * hides them from reads and previews, so that they look like offsets without a record.
  */
 record FinishedAhead(OffsetRanges offsets) {
     static final FinishedAhead NONE = new FinishedAhead(OffsetRanges.NONE);
 
-    /** Splits batches where they have both kinds of offsets. */
+    /** Marks the finished offsets as empty, and splits batches that are only partly finished. */
     List<LogBatch> hideIn(List<LogBatch> batches) {
         if (offsets.end() <= batches.get(0).baseOffset()) {
             return batches;

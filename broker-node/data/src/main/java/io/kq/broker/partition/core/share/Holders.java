@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The members that hold records of one queue, or held them until their locks expired. */
+/**
+ * Tracks the members that hold record locks in one queue, and keeps each member's {@link Workload}
+ * up to date. It also remembers the most recently expired locks, for {@link LateAcknowledgements}.
+ */
 final class Holders {
 
     private static final int EXPIRED_MAX = 256;
@@ -20,10 +23,10 @@ final class Holders {
         private Workload workload;
         private long count;
 
-        /** Those of its records that an earlier leader delivered. */
+        /** The member's records that an earlier leader delivered. */
         private Ranges inherited = Ranges.EMPTY;
 
-        /** Those that it can acknowledge only after a {@link Repetition}. */
+        /** The member's records that it can acknowledge only after a {@link Repetition}. */
         private Ranges toRepeat = Ranges.EMPTY;
 
         Holder(Workload workload) {
@@ -37,7 +40,7 @@ final class Holders {
 
     private final Map<String, Holder> byMember = new HashMap<>();
 
-    /** As they were while they were held, the newest first. */
+    /** The expired locks as they were while held, the newest first. */
     private final Deque<Range> expired = new ArrayDeque<>(0);
 
     boolean contains(String memberId) {
@@ -71,7 +74,9 @@ final class Holders {
                         });
     }
 
-    /** Counts a member's inherited locks in its workload, which is known only from a fetch. */
+    /**
+     * Moves a member's inherited locks into its real workload, which is not known until it fetches.
+     */
     void adopt(AcquireRequest request, Ranges ranges, long nowMillis) {
         Holder holder = holderOf(request);
         if (holder != null && holder.isInherited() && !holder.workload.equals(request.workload())) {
@@ -84,7 +89,10 @@ final class Holders {
         }
     }
 
-    /** Null unless the fetch is by a member with locks, and by their principal. */
+    /**
+     * Returns the fetching member's entry, or null if it holds no locks or they belong to another
+     * principal.
+     */
     private @Nullable Holder holderOf(AcquireRequest request) {
         Holder holder = byMember.get(request.memberId());
         return holder != null && holder.workload.principal().equals(request.workload().principal())
@@ -143,7 +151,7 @@ final class Holders {
         holder.workload.onAcquired(held, nowMillis);
     }
 
-    /** The ranges are those of one member. */
+    /** Ends acknowledged locks, which must all belong to one member. */
     void onAcknowledged(List<Range> held, int lockMillis, long nowMillis) {
         Workload workload = null;
         for (Range range : held) {

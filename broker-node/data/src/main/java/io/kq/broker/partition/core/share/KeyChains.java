@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * The unfinished records of each key as a chain in log order, in about 25 bytes for each record.
- * The first of a chain is its head. A key is known only by a salted 64-bit hash, and two keys that
- * collide are merely ordered together.
+ * Links the unfinished records of each key into a chain in log order, at about 25 bytes for each
+ * record. Only the first record of a chain, its head, may be delivered. A key is represented by a
+ * salted 64-bit hash. A collision is harmless: the two keys are ordered as one.
  */
 final class KeyChains {
     private static final int CAPACITY_MIN = 16;
@@ -21,7 +21,9 @@ final class KeyChains {
     private final long salt;
     private final BlockedKeys blocked = new BlockedKeys();
 
-    /** Ascending. */
+    /**
+     * The offset of each entry, ascending. {@link #links} and {@link #flags} have the same indexes.
+     */
     private long[] offsets = new long[0];
 
     /** The next offset of the chain or, in its last entry, the key's hash. */
@@ -29,7 +31,10 @@ final class KeyChains {
 
     private byte[] flags = new byte[0];
 
-    /** By hash, with linear probing: the index of a chain's last entry plus one, or 0. */
+    /**
+     * A hash table with linear probing. A slot has the index of a chain's last entry plus one, or 0
+     * if free.
+     */
     private int[] tails = new int[0];
 
     /** Including the entries that have left their chains since the last {@link #compact}. */
@@ -41,7 +46,7 @@ final class KeyChains {
         this.salt = salt;
     }
 
-    /** Returns whether the record is a head. */
+    /** Appends a record to its key's chain, and returns whether it is the head. */
     boolean add(long offset, RecordKey key) {
         Invariant.check(
                 entryCount == 0 || offset > offsets[entryCount - 1],
@@ -83,7 +88,10 @@ final class KeyChains {
         }
     }
 
-    /** Drops the finished start of a chain, and returns its new head; -1: none. */
+    /**
+     * Drops the finished records at the start of a chain, and returns the offset of its new head,
+     * or -1.
+     */
     private long advance(int head) {
         int at = head;
         while (has(at, FINISHED)) {

@@ -8,9 +8,11 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps all available records in pages, as blocked, except the first of each key. The keys are not
- * stored, so a new leader previews its unfinished records, and each is blocked until its key is
- * known.
+ * Enforces key order: only the first unfinished record of each key may be delivered. The other
+ * available records are parked in pages as blocked, until their predecessors are finished.
+ *
+ * <p>Keys are not stored. A new leader previews its unfinished records to rebuild the {@link
+ * KeyChains}, and each record stays blocked until its key is known.
  */
 final class KeyOrder {
     private static final int FREED_BYTES = 24;
@@ -18,13 +20,16 @@ final class KeyOrder {
     private final KeyChains chains;
     private final ParkedPages parked;
 
-    /** They wait for no other record any more, but may still be parked as blocked. */
+    /** The offsets that no longer wait for another record, but may still be parked as blocked. */
     private final Deque<Long> freed = new ArrayDeque<>();
 
     /** The key of every unfinished record below it is known. */
     private long knownEnd;
 
-    /** The records from there on; null after one of them has been finished. */
+    /**
+     * The unfinished records from {@link #knownEnd} on. It is built on demand, and discarded when
+     * one of them is finished.
+     */
     private @Nullable OffsetMerge unknown;
 
     KeyOrder(ParkedPages parked, long salt) {
@@ -32,7 +37,9 @@ final class KeyOrder {
         this.chains = new KeyChains(salt);
     }
 
-    /** Where keys must still be read; {@link Long#MAX_VALUE}: nowhere. */
+    /**
+     * The first offset whose key must still be read, or {@link Long#MAX_VALUE} if all are known.
+     */
     long firstUnknown(Ranges ranges) {
         return unknown(ranges).position();
     }
@@ -44,7 +51,7 @@ final class KeyOrder {
         return unknown;
     }
 
-    /** The preview starts at {@link #firstUnknown} or before. */
+    /** Adds the keys of a preview, which must start at or before {@link #firstUnknown}. */
     void learn(Preview preview, Ranges ranges) {
         List<Preview.Entry> entries = preview.entries();
         int index = 0;
@@ -61,7 +68,7 @@ final class KeyOrder {
         }
     }
 
-    /** Returns whether the record waits for no other. */
+    /** Adds a record, and returns true if it waits for no other. */
     boolean add(long offset, @Nullable RecordKey key) {
         knownEnd = offset + 1;
         return key == null || chains.add(offset, key);
@@ -104,7 +111,7 @@ final class KeyOrder {
                 .forEach(freed::add);
     }
 
-    /** Brings back up to {@code room} records that are no longer blocked. */
+    /** Unparks up to {@code room} records that are no longer blocked. */
     Ranges unblock(Ranges ranges, long room, long revision) {
         List<Range> found = new ArrayList<>();
         for (long left = room; left > 0 && !freed.isEmpty() && parked.isChangeable(); ) {

@@ -3,7 +3,10 @@ package io.kq.broker.partition.core.share;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The part of a member's acknowledgements that comes after their locks have expired. */
+/**
+ * The acknowledgements of one request that arrive after their locks have expired. With fair
+ * delivery, they still apply if the record has not been delivered again.
+ */
 final class LateAcknowledgements {
 
     private final List<Range> locks = new ArrayList<>();
@@ -40,8 +43,9 @@ final class LateAcknowledgements {
     }
 
     /**
-     * Gives the next holder of a record as long as this member took, and a lock more. Otherwise a
-     * job that outlasts its lock would pass from member to member until it is given up.
+     * Extends the lock of the record's next holder to the time that this member took, plus one lock
+     * duration. Otherwise a job that outlasts its lock would move from member to member until it is
+     * archived.
      */
     Range extended(Range range, int lockMillis, long nowMillis) {
         if (range.state() != Range.State.ACQUIRED) {

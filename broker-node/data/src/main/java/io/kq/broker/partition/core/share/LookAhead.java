@@ -10,17 +10,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits previewed records to a queue that has a {@link Deferral}. Its fetches acquire only what
- * was admitted, so they decode nothing, and scheduled records are counted without any member.
+ * Admits previewed records to a queue that has delays or key order. It buffers the decoded entries,
+ * and moves them below the queue's end offset as the limits allow. Fetches acquire only admitted
+ * records, so they decode nothing, and scheduled records are counted even if the group has no
+ * members.
  */
 final class LookAhead {
-    /** Beyond this many blocked records, it reads on only while the members run short of others. */
+    /**
+     * With this many blocked records, it admits more only while the members are running out of
+     * available ones.
+     */
     private static final int BLOCKED_RECORDS = 20_000;
 
-    /** So many ordered records may use the memory for deliveries, when there is none to spare. */
+    /**
+     * Up to this many keyed records are admitted even without spare heap, using the memory for
+     * deliveries.
+     */
     private static final int ORDERED_MIN = 250;
 
-    /** Two fetches. More would only enlarge each snapshot. */
+    /**
+     * How many available records to keep ready: two fetches' worth. More would only enlarge each
+     * snapshot.
+     */
     private static final int READY_RECORDS = 1_000;
 
     private static final int READY_RANGES = 48;
@@ -30,9 +41,10 @@ final class LookAhead {
     private static final int ENTRY_BYTES = 160;
 
     /**
-     * The records that follow the queue's end offset.
+     * The records that are admitted at the queue's end offset.
      *
-     * @param endOffset after them; the offsets between them are finished
+     * @param endOffset the queue's new end offset. Offsets below it that are in no range are
+     *     finished.
      */
     record Admission(List<Range> ranges, long endOffset) {}
 
@@ -47,22 +59,22 @@ final class LookAhead {
 
     /** Whether a limit keeps it from reading on. */
     boolean isFull() {
-        return isHeldUp() || keysFull;
+        return hasBufferedEntries() || keysFull;
     }
 
-    /** Whether it has stopped before records that no key can block. */
+    /** Whether previewed records are waiting for admission, and no key can block them. */
     boolean hasMoreReady() {
-        return keys == null && isHeldUp();
+        return keys == null && hasBufferedEntries();
     }
 
-    private boolean isHeldUp() {
+    private boolean hasBufferedEntries() {
         return !previewed.isEmpty();
     }
 
-    /** What to preview next; null: nothing now. */
+    /** The preview to read next, or null if none is needed now. */
     Preview.@Nullable Request wanted(Ranges ranges, long endOffset, long roomBytes) {
         long offset = keys == null ? endOffset : Math.min(keys.firstUnknown(ranges), endOffset);
-        if (isHeldUp()
+        if (hasBufferedEntries()
                 || (keys != null
                         && offset < endOffset
                         && (keys.hasFreed() || !mayGrow(roomBytes)))) {
@@ -73,7 +85,7 @@ final class LookAhead {
                 offset, (int) Math.max(ENTRIES_MIN, Math.min(ENTRIES_MAX, fitting)));
     }
 
-    /** The keys grow in steps, for which there must be room. */
+    /** The arrays of the key chains grow in steps, and there must be room for the next step. */
     private boolean mayGrow(long roomBytes) {
         return keys == null || keys.size() < ORDERED_MIN || keys.heapBytes() / 8 < roomBytes;
     }
@@ -110,7 +122,7 @@ final class LookAhead {
             long room,
             long roomBytes,
             long nowMillis) {
-        while (isHeldUp() && previewed.getFirst().offset() < endOffset) {
+        while (hasBufferedEntries() && previewed.getFirst().offset() < endOffset) {
             previewed.removeFirst();
         }
         long recordsWanted = isFarEnough(ranges) ? 0 : READY_RECORDS - ranges.available();
@@ -118,7 +130,10 @@ final class LookAhead {
         long locksLeft = rules.unfinishedMax() - ranges.unfinished();
         List<Range> taken = new ArrayList<>();
         long readyEnd = -1;
-        while (isHeldUp() && taken.size() < room && locksLeft > 0 && mayAdmit(roomBytes)) {
+        while (hasBufferedEntries()
+                && taken.size() < room
+                && locksLeft > 0
+                && mayAdmit(roomBytes)) {
             Range next =
                     rules.deferral().admitted(previewed.getFirst(), rules.deadLetters(), nowMillis);
             boolean available = next.state() == State.AVAILABLE;
@@ -143,7 +158,9 @@ final class LookAhead {
         keysFull = rereads ? !mayGrow(roomBytes) : !mayAdmit(roomBytes);
         return new Admission(
                 taken,
-                isHeldUp() ? previewed.getFirst().offset() : Math.max(endOffset, previewedEnd));
+                hasBufferedEntries()
+                        ? previewed.getFirst().offset()
+                        : Math.max(endOffset, previewedEnd));
     }
 
     long heapBytes() {

@@ -1,16 +1,19 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * A record's deliveries that ended without an acknowledgement, by a closed session or an expired
- * lock. Counted only with {@link Fairness}.
+ * Counts a record's <em>losses</em>: deliveries that ended without an acknowledgement, because the
+ * session closed or the lock expired. They are counted only with fair delivery, which uses them to
+ * find a poison record without archiving the records that were delivered with it. A <em>strike</em>
+ * is a loss that can be blamed on the record itself, because it was delivered alone. Other losses
+ * do not count towards the delivery limit.
  *
- * @param strikes those of them that are attributed to the record itself
+ * @param strikes how many of the losses were strikes
  */
 public record Losses(int count, int strikes) {
 
     public static final Losses NONE = new Losses(0, 0);
 
-    /** How a record is kept apart from others, to find the one that crashes or blocks members. */
+    /** How far a record is isolated from others, to find the one that crashes or blocks members. */
     public enum Suspicion {
         NONE,
         /** Lost once: it is delivered with few others. */
@@ -19,7 +22,7 @@ public record Losses(int count, int strikes) {
          * Lost again: it is delivered alone, and its member holds no other record that was lost.
          */
         ON_TRIAL,
-        /** The same for its last strikes, and its member holds nothing else at any broker. */
+        /** On trial and near the delivery limit: its member holds no other record at any broker. */
         ON_FINAL_TRIAL;
 
         boolean exceeds(Suspicion other) {

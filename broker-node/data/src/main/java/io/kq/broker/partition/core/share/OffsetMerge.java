@@ -8,11 +8,11 @@ import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
 /**
- * Walks through ranges and pages in the order of their offsets, and decodes a page only when it
- * gets there.
+ * Iterates over the records of ranges and parked pages in offset order. A page is decoded only when
+ * the iteration reaches it.
  */
 final class OffsetMerge {
-    /** Its records below {@code from} are taken. */
+    /** A list of ranges or a page, whose records below {@code from} have been consumed. */
     private record Source(long from, Supplier<List<Range>> ranges) {}
 
     private final PriorityQueue<Source> sources =
@@ -29,7 +29,7 @@ final class OffsetMerge {
         }
     }
 
-    /** No record remains below it; {@link Long#MAX_VALUE}: none at all. */
+    /** A lower bound of the remaining offsets, or {@link Long#MAX_VALUE} if none remain. */
     long position() {
         return sources.isEmpty() ? Long.MAX_VALUE : sources.element().from();
     }

@@ -1,27 +1,34 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * How many records a member gets at a time: one at first, and then about a second's work. More
- * would wait in its buffer, locked, while other members are idle.
+ * Adapts how many records a member gets per fetch, its window, to its measured speed: one at first,
+ * and then about a second's work. More would wait in its buffer, locked, while other members are
+ * idle. Guarded by its {@link Workload}.
  */
 final class Pace {
 
     private static final long TARGET_MILLIS = 1_000;
     private static final long TARGET_MILLIS_MAX = 30_000;
 
-    /** A few quick records say little about the next ones. */
+    /**
+     * The window grows to at most this multiple of the last sample, because a few quick records say
+     * little about the next ones.
+     */
     private static final int GROWTH_MAX = 4;
 
-    /** Beside other members, a fetch is at most this part of the member's recent work. */
+    /** If there are other members, a fetch is at most the member's recent work divided by this. */
     private static final int RECENT_PARTS = 8;
 
-    /** Or this multiple of that work, if it may be running its jobs in parallel. */
+    /** A member that may run jobs in parallel gets its recent work multiplied by this instead. */
     private static final int PARALLEL_GROWTH = 2;
 
-    /** Or this part of its share of the backlog, which keeps the others busy meanwhile. */
+    /**
+     * A fetch may always be the member's share of the backlog divided by this: the rest keeps the
+     * others busy meanwhile.
+     */
     private static final int BACKLOG_PARTS = 16;
 
-    /** A member that is back within this time loses little by a small fetch. */
+    /** A member that acknowledges within this time loses little by small fetches. */
     private static final long QUICK_MILLIS = 50;
 
     private long window = 1;
@@ -33,7 +40,10 @@ final class Pace {
     /** Whether its last records took a millisecond or more each. */
     private boolean slow;
 
-    /** The records that it has finished. They are forgotten within a second without work. */
+    /**
+     * How many records the member has recently acknowledged. It decays to zero in a second without
+     * work.
+     */
     private long recent;
 
     long window() {
@@ -41,10 +51,11 @@ final class Pace {
     }
 
     /**
-     * A further limit for a member that is not alone. No one knows which job is long, and what is
-     * fetched with it waits for it. So a fetch has several only where that saves many round trips.
+     * A further limit for a member that shares the partition with others. Any job may be long, and
+     * the records fetched with it wait for it. So a fetch gets several records only if that saves
+     * many round trips.
      *
-     * @param backlog its share of the records that are ready
+     * @param backlog the member's share of the records that are ready
      */
     long portion(long backlog, long idleMillis) {
         boolean mayBeParallel = !serial && shortestMillis >= QUICK_MILLIS;
@@ -65,13 +76,16 @@ final class Pace {
         return recent - recent * Math.max(0, Math.min(idleMillis, TARGET_MILLIS)) / TARGET_MILLIS;
     }
 
-    /** The member took this long to acknowledge this many records. */
+    /**
+     * Updates the window after the member has acknowledged {@code count} records in {@code
+     * elapsedMillis}.
+     */
     void measured(long count, long elapsedMillis, int lockMillis) {
         long millis = Math.max(1, elapsedMillis);
         shortestMillis = Math.min(shortestMillis, millis);
         serial |= count > 1 && millis / count >= shortestMillis * 3 / 4;
-        // A member that works in parallel, or has a fixed cost for each poll, is no quicker with
-        // less.
+        // A smaller fetch is no faster for a member that works in parallel or has a fixed cost per
+        // poll.
         long wanted = serial ? TARGET_MILLIS : Math.max(TARGET_MILLIS, 2 * shortestMillis);
         long target = Math.min(wanted, Math.min(TARGET_MILLIS_MAX, lockMillis / 2));
         long fitting = Math.max(1, Math.round((double) count * target / millis));

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ParkedPage {
 
-    /** Keeps the write for one acknowledgement well below a kilobyte. */
+    /** Small enough to keep the write for one acknowledgement well below a kilobyte. */
     static final int RANGES_MAX = 64;
 
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Of this object and its places in {@link ParkedPages}. */
+    /** The heap used by this object and its entries in {@link ParkedPages}. */
     private static final int OVERHEAD_BYTES = 176;
 
     private final int id;
@@ -38,12 +38,15 @@ public final class ParkedPage {
     private final long firstDueMillis;
     private final long lastDueMillis;
 
-    /** The ranges are waiting, ascending, and at least one. */
+    /** {@code ranges} must be waiting, ascending and not empty. */
     ParkedPage(int id, long round, List<Range> ranges) {
         this(id, encode(round, ranges));
     }
 
-    /** Builds no ranges, because a new leader delivers nothing until it has read all pages. */
+    /**
+     * Validates the bytes without building ranges. It must be fast, because a new leader delivers
+     * nothing until it has read all pages.
+     */
     private ParkedPage(int id, byte[] bytes) {
         Cursor range = new Cursor(bytes);
         this.id = id;
@@ -137,7 +140,7 @@ public final class ParkedPage {
                 : Integer.compare(id, other.id);
     }
 
-    /** A new list. */
+    /** Decodes the ranges into a new list. */
     List<Range> ranges() {
         List<Range> ranges = new ArrayList<>();
         Cursor cursor = new Cursor(bytes);
@@ -151,7 +154,7 @@ public final class ParkedPage {
         return id;
     }
 
-    /** Never empty. The caller must not modify them. */
+    /** The encoded page, which is never empty. The caller must not modify it. */
     public byte[] bytes() {
         return bytes;
     }
@@ -192,7 +195,7 @@ public final class ParkedPage {
         return OVERHEAD_BYTES + bytes.length;
     }
 
-    /** One range of a page at a time, starting at the first. */
+    /** Decodes a page one range at a time. It starts at the first range. */
     private static final class Cursor {
         private final Varints in;
         private final long round;
@@ -213,7 +216,7 @@ public final class ParkedPage {
             }
         }
 
-        /** False at the last range, where it then stays. */
+        /** Moves to the next range. At the last one, it stays there and returns false. */
         boolean advance() {
             if (in.position == in.bytes.length) {
                 return false;

@@ -16,16 +16,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The waiting records of a queue that are kept outside its snapshot and its limit. They are added
- * to one page until it is full, so a step changes few pages however many there are.
+ * The parked records of a queue: those in backoff, scheduled, or blocked. They are kept in {@link
+ * ParkedPage}s outside the snapshot, and do not count towards the limit on unfinished records.
+ * Records in backoff and scheduled records are added to one open page until it is full, so a step
+ * changes few pages however many there are.
  */
 final class ParkedPages {
 
-    /** One write holds all changed pages. At this many, none changes until they are stored. */
+    /**
+     * The limit on changed pages, all of which go into one write. At the limit, changes wait until
+     * they are stored.
+     */
     private static final int UNSTORED_MAX = 512;
 
-    /** Backoffs and scheduled records have separate pages, because only backoffs can be ended. */
-    private static final class Kind {
+    /**
+     * The pages of either backoffs or scheduled records. They are separate because only backoffs
+     * can be ended early.
+     */
+    private static final class PageGroup {
         private final NavigableSet<ParkedPage> byDue = new TreeSet<>(ParkedPage::compareDue);
         private int openId;
     }
@@ -34,8 +42,8 @@ final class ParkedPages {
     private final List<@Nullable ParkedPage> pages = new ArrayList<>();
 
     private final BitSet usedIds = new BitSet();
-    private final Kind backoffs = new Kind();
-    private final Kind scheduled = new Kind();
+    private final PageGroup backoffs = new PageGroup();
+    private final PageGroup scheduled = new PageGroup();
     private final NavigableSet<ParkedPage> byOffset = new TreeSet<>(ParkedPage::compareOffset);
 
     /** By start offset. These pages do not overlap, so that one record is quickly found. */
@@ -44,7 +52,10 @@ final class ParkedPages {
     /** For each changed page, the queue's revision that has the change. */
     private final Map<Integer, Long> unstored = new HashMap<>();
 
-    /** The backoffs of earlier rounds are due, so that one number ends any amount of them. */
+    /**
+     * The retry round. Backoffs in pages of earlier rounds are due, so incrementing it ends all
+     * backoffs without rewriting a page.
+     */
     private long round;
 
     private long recordCount;
@@ -60,18 +71,18 @@ final class ParkedPages {
         return unstored.size() < UNSTORED_MAX;
     }
 
-    /** Parks the first of the ranges, at least one, and returns how many. */
+    /** Parks a non-empty prefix of the ranges in one page, and returns its length. */
     int add(List<Range> waiting, long revision) {
         boolean schedules = waiting.get(0).isScheduled();
-        Kind kind = schedules ? scheduled : backoffs;
-        ParkedPage open = page(kind.openId);
+        PageGroup group = schedules ? scheduled : backoffs;
+        ParkedPage open = page(group.openId);
         List<Range> ranges = open == null ? new ArrayList<>() : open.ranges();
         if (open == null
                 || open.isScheduled() != schedules
                 || open.isBlocked()
-                || isEnded(open)
+                || isFromEarlierRound(open)
                 || ranges.size() == ParkedPage.RANGES_MAX) {
-            kind.openId = usedIds.nextClearBit(0);
+            group.openId = usedIds.nextClearBit(0);
             ranges.clear();
         }
         int count = 0;
@@ -81,7 +92,7 @@ final class ParkedPages {
             append(ranges, waiting.get(count++));
         }
         ranges.sort(Comparator.comparingLong(Range::start));
-        replace(kind.openId, schedules ? 0 : round, ranges, revision);
+        replace(group.openId, schedules ? 0 : round, ranges, revision);
         return count;
     }
 
@@ -96,23 +107,24 @@ final class ParkedPages {
         }
     }
 
-    private boolean isEnded(ParkedPage page) {
+    private boolean isFromEarlierRound(ParkedPage page) {
         return !page.isScheduled() && page.round() < round;
     }
 
-    private Kind kindOf(ParkedPage page) {
+    private PageGroup groupOf(ParkedPage page) {
         return page.isScheduled() ? scheduled : backoffs;
     }
 
     /** Removes due records from the page that has the earliest. There must be one. */
     List<Range> takeDue(long nowMillis, long recordsMax, long revision) {
-        Kind earlier = firstDueMillis(scheduled) < firstDueMillis(backoffs) ? scheduled : backoffs;
+        PageGroup earlier =
+                firstDueMillis(scheduled) < firstDueMillis(backoffs) ? scheduled : backoffs;
         ParkedPage page = earlier.byDue.first();
         List<Range> taken = new ArrayList<>();
         List<Range> rest = new ArrayList<>();
         long left = recordsMax;
         for (Range range : page.ranges()) {
-            boolean due = isEnded(page) || range.deadlineMillis() <= nowMillis;
+            boolean due = isFromEarlierRound(page) || range.deadlineMillis() <= nowMillis;
             long count = due ? Math.min(left, range.count()) : 0;
             range.addPartTo(taken, range.start(), range.start() + count);
             range.addPartTo(rest, range.start() + count, range.end());
@@ -158,7 +170,7 @@ final class ParkedPages {
         }
         if (page.isBlocked()) {
             taken.replaceAll(range -> range.in(Range.State.AVAILABLE, 0));
-        } else if (isEnded(page)) {
+        } else if (isFromEarlierRound(page)) {
             taken.replaceAll(range -> range.lockedUntil(0));
         }
         return taken;
@@ -271,11 +283,11 @@ final class ParkedPages {
         return Math.min(firstDueMillis(backoffs), firstDueMillis(scheduled));
     }
 
-    private long firstDueMillis(Kind kind) {
-        if (kind.byDue.isEmpty()) {
+    private long firstDueMillis(PageGroup group) {
+        if (group.byDue.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        return isEnded(kind.byDue.first()) ? 0 : kind.byDue.first().firstDueMillis();
+        return isFromEarlierRound(group.byDue.first()) ? 0 : group.byDue.first().firstDueMillis();
     }
 
     /** The scheduled records that are not yet due. */
@@ -306,7 +318,7 @@ final class ParkedPages {
         return !backoffs.byDue.isEmpty() && backoffs.byDue.last().round() == round;
     }
 
-    /** The backoffs of the pages that are not yet due as a whole. */
+    /** Counts the records in backoff. A page counts in full until its last record is due. */
     long waitingCount(long nowMillis) {
         long count = 0;
         for (ParkedPage page : backoffs.byDue) {
@@ -335,7 +347,7 @@ final class ParkedPages {
         return heapBytes;
     }
 
-    /** By id; a removed page has no bytes. */
+    /** The changed pages by id. A removed page has no bytes. */
     Map<Integer, byte[]> unstored() {
         Map<Integer, byte[]> changes = new TreeMap<>();
         for (int id : unstored.keySet()) {
@@ -362,7 +374,7 @@ final class ParkedPages {
                 blocked.remove(old.startOffset());
                 blockedCount -= old.recordCount();
             } else {
-                kindOf(old).byDue.remove(old);
+                groupOf(old).byDue.remove(old);
             }
             byOffset.remove(old);
             recordCount -= old.recordCount();
@@ -384,7 +396,7 @@ final class ParkedPages {
             blocked.put(page.startOffset(), page);
             blockedCount += page.recordCount();
         } else {
-            kindOf(page).byDue.add(page);
+            groupOf(page).byDue.add(page);
         }
         byOffset.add(page);
         recordCount += page.recordCount();

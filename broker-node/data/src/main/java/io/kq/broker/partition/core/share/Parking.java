@@ -5,11 +5,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves records between a queue's ranges and its pages. Each method returns the ranges after it.
+ * Moves records between a queue's ranges and its parked pages. Each method changes the pages in
+ * place, and returns the new ranges.
  */
 record Parking(ParkedPages pages, long revision) {
 
-    /** Due records leave their pages a fetch at a time, or they would fill every snapshot. */
+    /**
+     * Due records are unparked about one fetch's worth at a time, or they would fill every
+     * snapshot.
+     */
     private static final int READY_RANGES = 32;
 
     private static final int READY_RECORDS = 500;
@@ -55,7 +59,7 @@ record Parking(ParkedPages pages, long revision) {
         return ranges.with(due);
     }
 
-    /** Brings back the parked records at these offsets, still waiting. */
+    /** Unparks the records at these offsets, without ending their wait. */
     Ranges unpark(Ranges ranges, List<Range> offsets) {
         List<Range> found = new ArrayList<>();
         if (ranges.unfinished() + count(offsets) <= ShareQueue.UNFINISHED_MAX) {
@@ -74,7 +78,10 @@ record Parking(ParkedPages pages, long revision) {
         return Ranges.of(ranges.without(merged));
     }
 
-    /** Without key order, brings back up to {@code room} blocked records that can be read. */
+    /**
+     * For a queue without key order: unparks up to {@code room} blocked records that can be read
+     * again.
+     */
     Ranges unblockFirst(Ranges ranges, Unreadable unreadable, long room) {
         long start = pages.firstBlockedOffset();
         Unreadable.Span span = unreadable.from(start);
@@ -102,7 +109,7 @@ record Parking(ParkedPages pages, long revision) {
                         .toList());
     }
 
-    /** Brings back up to {@code room} of the records before an offset, the lowest first. */
+    /** Unparks up to {@code room} of the records before an offset, the lowest first. */
     Ranges unparkBefore(Ranges ranges, long offset, long room) {
         List<Range> found = new ArrayList<>();
         long left = room;

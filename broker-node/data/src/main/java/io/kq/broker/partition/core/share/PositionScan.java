@@ -4,8 +4,9 @@ import io.kq.protocol.OffsetRanges;
 import io.kq.protocol.SharePosition;
 
 /**
- * Finds a queue's position as of one moment. It needs no lock, because decoding all pages takes too
- * long for one. One use.
+ * Computes which offsets a queue has finished. It captures the queue's state when it is created, so
+ * that {@link #run} needs no lock: decoding all pages takes too long to hold one. It can run only
+ * once.
  */
 public final class PositionScan {
     /** Bounds the ranges that are decoded at once. */

@@ -5,7 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What delays and key order must know of the offsets {@code [start, end)}.
+ * The keys, timestamps and delivery times of the records in {@code [start, end)}, decoded ahead of
+ * their delivery for delays and key order.
  *
  * @param entries ascending; an offset without one has no record to deliver
  */

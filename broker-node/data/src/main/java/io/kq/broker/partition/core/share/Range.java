@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * Unfinished records {@code [start, end)} that are in the same state.
  *
- * @param firstFetchCount how many records were first delivered with them; 0 in a snapshot
+ * @param firstFetchCount the size of the fetch that first delivered them, from which the size of
+ *     isolated redeliveries is derived; 0 in a snapshot
  * @param holder the member that has acquired them; else empty
  * @param deadlineMillis the end of the lock or the backoff; else 0
  */
@@ -42,20 +43,25 @@ public record Range(
     public enum State {
         AVAILABLE,
         ACQUIRED,
-        /** For the end of its backoff or, before its first delivery, for its time. */
+        /**
+         * Waits for the end of its backoff or, before its first delivery, for its delivery time.
+         */
         WAITING,
-        /** By a member. It waits for its dead letter to be written. */
+        /**
+         * A member has rejected it. In this and all following states, it waits for its dead letter
+         * to be written.
+         */
         REJECTED,
-        /** It has reached the delivery limit, and waits likewise. */
+        /** It has reached the delivery limit. */
         EXHAUSTED,
-        /** Its delivery time is not a time. It is never delivered, and waits likewise. */
+        /** Its delivery time header is malformed, so it is never delivered. */
         MALFORMED_TIME,
-        /** The same, because retention would delete it before it is finished. */
+        /** Retention would delete it before it is finished. */
         BEYOND_RETENTION,
-        /** The same, because its key and delivery time cannot be read. */
+        /** Its key and delivery time cannot be decoded, so it is never delivered. */
         UNDECODABLE;
 
-        /** Whether only a delivery leads to it. */
+        /** Whether a record can reach this state only after a delivery. */
         public boolean followsDelivery() {
             return this == ACQUIRED || this == REJECTED || this == EXHAUSTED;
         }
@@ -90,7 +96,10 @@ public record Range(
         return state == State.WAITING && deliveryCount == 0;
     }
 
-    /** Available since its admission by the {@link LookAhead}. */
+    /**
+     * Whether the records have been available, and undelivered, since the {@link LookAhead}
+     * admitted them.
+     */
     boolean isFresh() {
         return state == State.AVAILABLE && deliveryCount == 0 && firstFetchCount == 0;
     }
@@ -99,7 +108,7 @@ public record Range(
         return state == State.ACQUIRED && holder.equals(memberId);
     }
 
-    /** In a state without a holder. */
+    /** The same records in another state, without a holder. */
     Range in(State next, long deadline) {
         return new Range(start, end, next, deliveryCount, firstFetchCount, "", deadline, losses);
     }
@@ -121,7 +130,10 @@ public record Range(
                 losses);
     }
 
-    /** As it was before its acquisition. */
+    /**
+     * The same records with their acquisition undone: available, and with the previous delivery
+     * count.
+     */
     Range unacquired() {
         return new Range(
                 start, end, State.AVAILABLE, deliveryCount - 1, firstFetchCount, "", 0, losses);
@@ -136,7 +148,7 @@ public record Range(
                 start, end, state, deliveryCount, firstFetchCount, holder, deadlineMillis, changed);
     }
 
-    /** Its deliveries, without those that were lost. */
+    /** The delivery count without the lost deliveries. */
     int attempts() {
         return deliveryCount - losses.count();
     }

@@ -9,12 +9,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished records of a share partition in ascending order, and figures about them.
+ * An immutable list of a queue's unfinished records that are not parked, with counts derived from
+ * it. The ranges ascend and do not overlap.
  *
- * @param scheduled among the waiting ones
- * @param firstAvailable among those that were never lost; -1: none
+ * @param scheduled how many of the waiting records were never delivered
+ * @param firstAvailable the first available offset that was never lost, or -1
  * @param suspects how many of the available records were lost before
- * @param nextDeadlineMillis of any lock or backoff; {@link Long#MAX_VALUE}: none
+ * @param nextDeadlineMillis the earliest end of a lock or wait, or {@link Long#MAX_VALUE}
  */
 record Ranges(
         List<Range> list,

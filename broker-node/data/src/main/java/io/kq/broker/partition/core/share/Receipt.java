@@ -1,9 +1,10 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * Tells one delivery of a record from its others, as a number that a client repeats. A client
- * without a session epoch needs it, or a late acknowledgement would settle the member's next
- * delivery of the same record. The count alone is not enough: a new leader repeats it. Pure.
+ * Encodes a number that identifies one delivery of a record, and that the client returns with its
+ * acknowledgement. A client without a session epoch needs it: otherwise a late acknowledgement
+ * would apply to the member's next delivery of the same record. It combines the owner's id with the
+ * delivery count, because a new leader can repeat a count.
  */
 public final class Receipt {
 
@@ -20,7 +21,10 @@ public final class Receipt {
                 & Integer.MAX_VALUE;
     }
 
-    /** Below 2^53, so that it survives in any language's numbers. */
+    /**
+     * Builds a receipt. It is below 2^53, so that a language with only floating-point numbers keeps
+     * it exact.
+     */
     public static long of(int ownerId, int deliveryCount) {
         return ((long) ownerId << COUNT_BITS) | deliveryCount;
     }

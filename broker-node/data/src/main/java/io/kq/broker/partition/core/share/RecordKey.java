@@ -1,14 +1,15 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * A record's key in bounded space. Two long keys that collide are merely ordered together.
+ * A record's key, reduced to a bounded size. A collision of two long keys is harmless: they are
+ * ordered as one.
  *
- * @param prefix its first bytes, one for each character
- * @param checksum of the other bytes
+ * @param prefix the key's first bytes, one per character
+ * @param checksum a checksum of the remaining bytes
  */
 public record RecordKey(String prefix, int checksum) implements Comparable<RecordKey> {
 
-    /** Keeps hash maps fast, although producers choose the hash codes. */
+    /** Keeps hash maps fast even if producers choose keys that collide. */
     @Override
     public int compareTo(RecordKey other) {
         int byPrefix = prefix.compareTo(other.prefix);

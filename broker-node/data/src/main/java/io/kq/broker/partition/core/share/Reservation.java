@@ -1,8 +1,8 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * Keeps all brokers from delivering to a member, so that a record that is about to be given up is
- * the only one that the member has. Any thread; never blocks.
+ * Pauses all brokers' deliveries to a member, so that a record on its final trial is the only one
+ * that the member holds, and a crash can be blamed on it. Thread-safe; never blocks.
  */
 public interface Reservation {
 
@@ -23,12 +23,18 @@ public interface Reservation {
                 public void onUsed() {}
             };
 
-    /** Whether the member gets no ordinary records now. No wake-up follows a change. */
+    /**
+     * Whether ordinary deliveries to the member are paused. No wake-up follows a change, so callers
+     * must poll.
+     */
     boolean isPaused();
 
-    /** Whether the member is reserved for this broker. If not, this works towards it. */
+    /**
+     * Returns whether the member is reserved for this broker. If not, it starts or continues an
+     * attempt to reserve it.
+     */
     boolean tryReserve();
 
-    /** The member has acquired the record. */
+    /** Called when the member has acquired the record for which it was reserved. */
     void onUsed();
 }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One ascending pass that builds changed ranges. Abandoning it changes nothing. */
+/**
+ * Builds a changed copy of {@link Ranges} in one ascending pass. The original is untouched, so a
+ * step that fails can abandon the rewrite.
+ */
 final class Rewrite {
 
     private final Iterator<Range> source;

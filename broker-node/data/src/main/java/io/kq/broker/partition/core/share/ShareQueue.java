@@ -13,21 +13,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one partition for one share group (KIP-932). Only unfinished records are kept, so
- * the limit applies to their number and not to the distance between them.
+ * The state machine of one share partition: one partition for one share group (KIP-932). It decides
+ * which records a fetch acquires, applies acknowledgements, and expires locks and backoffs. It does
+ * no I/O; the caller stores a {@link #snapshot} whenever the {@link #revision} grows.
  *
- * <p>One thread at a time. A step that throws finishes and releases nothing. Times are milliseconds
- * since the epoch that never go backwards; call {@link #advance} before each other step.
+ * <p>The queue keeps an end offset and the unfinished records below it. Every other offset below it
+ * is finished. So the limit on record locks applies to the number of unfinished records, and not to
+ * the distance between them.
+ *
+ * <p>Not thread-safe. A step that throws finishes and releases no record. Times are epoch
+ * milliseconds that never go backwards. Call {@link #advance} before each other step, and {@link
+ * #arrange} after it.
  */
 public final class ShareQueue {
 
-    /** Not exceeded even to finish a batch. It bounds the size of a snapshot. */
+    /**
+     * The hard limit on unfinished records that are not parked, even to finish a batch. It bounds
+     * the size of a snapshot.
+     */
     public static final int UNFINISHED_MAX = 30_000;
 
-    /** Dead letters and short backoffs reach the limit for a moment, and that is no stall. */
+    /**
+     * How long the queue must be at its limit to count as stalled. Dead letters and short backoffs
+     * reach the limit briefly.
+     */
     private static final long STALL_MILLIS = 5_000;
 
-    /** While members hold records, they may only be busy. */
+    /** The same while members hold records. It is longer, because they may only be busy. */
     private static final long HELD_STALL_MILLIS = 60_000;
 
     private final RandomSource random;
@@ -35,10 +47,10 @@ public final class ShareQueue {
     private final Dispatcher dispatcher = new Dispatcher();
     private final Holders holders = new Holders();
 
-    /** Of the last {@link #advance}. */
-    private long agedMillis;
+    /** The time of the last {@link #advance}. */
+    private long lastAdvanceMillis;
 
-    /** As far as it is known. */
+    /** The log's end offset, as last reported. */
     private long logEnd;
 
     private long logStart;
@@ -48,7 +60,10 @@ public final class ShareQueue {
 
     private ShareTotals totals;
 
-    /** Switching the backoff off ends all waits once, but not those that members choose later. */
+    /**
+     * Whether members have chosen retry delays while the group's backoff is off. Switching the
+     * backoff off ends all waits once, but must not end those delays.
+     */
     private boolean chosenDelays;
 
     /**
@@ -74,7 +89,7 @@ public final class ShareQueue {
      * Expires locks and ends backoffs. Without a dead-letter topic, archives what waits for one.
      */
     public void advance(ShareRules rules, long nowMillis) {
-        agedMillis = nowMillis;
+        lastAdvanceMillis = nowMillis;
         if (!rules.backoff().equals(Backoff.OFF)) {
             chosenDelays = false;
         } else if (!chosenDelays) {
@@ -94,8 +109,8 @@ public final class ShareQueue {
     }
 
     /**
-     * Parks waiting records, brings back due ones, and admits previewed ones. Call it after each
-     * other step.
+     * Parks waiting records, unparks due ones, and admits previewed ones. Call it after each other
+     * step.
      *
      * @param room as for {@link #nextFetchOffset}
      * @param spareBytes how much more heap the pages and the look-ahead may take
@@ -134,7 +149,10 @@ public final class ShareQueue {
         records.onUnreadable(span, nowMillis);
     }
 
-    /** Ends the unreadable span that has this offset there. */
+    /**
+     * Marks the log as readable from this offset to the end of the unreadable span that contains
+     * it.
+     */
     public void onReadable(long offset) {
         records.onReadable(offset);
     }
@@ -144,7 +162,7 @@ public final class ShareQueue {
         return records.unreadable().from(offset);
     }
 
-    /** What must be decoded next, if the log has it; null: nothing now. */
+    /** The records to decode next, if the log has them, or null if none are needed now. */
     public Preview.@Nullable Request wantedPreview(ShareRules rules, long spareBytes) {
         LookAhead ahead = records.lookAhead(rules);
         return ahead == null
@@ -165,7 +183,7 @@ public final class ShareQueue {
         return records.parked().unstored();
     }
 
-    /** Returns whether changes of pages have waited for this write. */
+    /** Notes that a revision is stored, and returns whether page changes were waiting for that. */
     public boolean onStored(long storedRevision) {
         return records.onStored(storedRevision);
     }
@@ -176,7 +194,8 @@ public final class ShareQueue {
     }
 
     /**
-     * Gives up the records that the log no longer has. Those that are held can still be accepted.
+     * Drops the records that the log no longer has, and counts them as deleted. Acquired records
+     * stay, and can still be accepted.
      */
     public void trim(long logStartOffset) {
         if (losesRecordsBefore(logStartOffset)) {
@@ -184,18 +203,24 @@ public final class ShareQueue {
         }
     }
 
-    /** Deliveries are sized by the whole backlog, of which a fetch reads only a little. */
+    /**
+     * Notes the log's end. Fetch sizes depend on the whole backlog, of which a fetch reads only a
+     * little.
+     */
     public void onLogEnd(long offset) {
         logEnd = offset;
     }
 
-    /** Held records survive a {@link #trim}, but cannot be read again. */
+    /**
+     * Notes the log's start. Acquired records below it survive a {@link #trim}, but cannot be read
+     * again.
+     */
     public void onLogStart(long offset) {
         logStart = offset;
     }
 
     /**
-     * Where the next fetch reads; -1 if the limits allow no acquisition.
+     * The offset at which the next fetch should read, or -1 if the limits allow no acquisition.
      *
      * @param room how many more unfinished records the node has memory for
      */
@@ -236,7 +261,7 @@ public final class ShareQueue {
         return records.endOffset() < logEnd && hasRoom(rules, room) ? records.endOffset() : -1;
     }
 
-    /** New records that cannot be read must not hold back the retries. */
+    /** Returns to retries after a failed read, so that unreadable new records do not block them. */
     public void onReadFailed() {
         newRecordsFirst = false;
     }
@@ -266,7 +291,10 @@ public final class ShareQueue {
         return records.ranges().unfinished() < rules.unfinishedMax() && records.hardRoom(room) > 0;
     }
 
-    /** Whether a limit keeps it from delivering, and has let no new record pass for a while. */
+    /**
+     * Whether a limit keeps the queue from delivering, and its end offset has not advanced for a
+     * while.
+     */
     public boolean isStalled(ShareRules rules, long room, long nowMillis) {
         long grace = records.ranges().acquired() == 0 ? STALL_MILLIS : HELD_STALL_MILLIS;
         LookAhead ahead = records.lookAhead(rules);
@@ -278,7 +306,8 @@ public final class ShareQueue {
     /**
      * Acquires records from what was read at an earlier {@link #nextFetchOffset}.
      *
-     * @param batches not empty: all that the log has from {@code fetchOffset} to their end
+     * @param batches the batches that were read, at least one, with none missing from {@code
+     *     fetchOffset} on
      */
     public List<AcquiredRange> acquire(
             AcquireRequest request,
@@ -417,12 +446,14 @@ public final class ShareQueue {
         return holders.inherited();
     }
 
-    /** Undoes those deliveries. */
+    /** Undoes the deliveries of all the member's inherited locks. */
     public void dropInheritedLocks(String memberId) {
         giveBack(memberId, holders.inheritedBy(memberId));
     }
 
-    /** Undoes those of them that the earlier leader stored but never sent. */
+    /**
+     * Undoes the deliveries of the inherited locks that the earlier leader stored but never sent.
+     */
     public void dropInheritedLocks(String memberId, List<AcquiredRange> unsent) {
         List<AcquiredRange> both = new ArrayList<>();
         for (AcquiredRange lock : holders.inheritedBy(memberId)) {
@@ -445,7 +476,7 @@ public final class ShareQueue {
         holders.repeatInherited(memberId);
     }
 
-    /** The same for those of these records that the member holds. */
+    /** Schedules a {@link Repetition} of the records at these offsets that the member holds. */
     public void repeat(String memberId, OffsetRanges offsets) {
         List<Range> held = new ArrayList<>();
         for (Range range : records.ranges().list()) {
@@ -509,8 +540,8 @@ public final class ShareQueue {
     }
 
     /**
-     * Without key order, locks are not stored, so a delivery that a leader change interrupts does
-     * not count.
+     * The state to store. Locks are stored only with key order. Otherwise a delivery that a leader
+     * change interrupts is not counted.
      */
     public ShareSnapshot snapshot(int leaderEpoch) {
         Ranges stored = records.ranges().map(this::asStored);
@@ -531,7 +562,7 @@ public final class ShareQueue {
     }
 
     public ShareStatus status() {
-        return records.status(totals, agedMillis);
+        return records.status(totals, lastAdvanceMillis);
     }
 
     /**
@@ -553,12 +584,12 @@ public final class ShareQueue {
         return records.revision();
     }
 
-    /** Without the parked records. */
+    /** The number of unfinished records that are not parked. */
     public long unfinished() {
         return records.ranges().unfinished();
     }
 
-    /** Of the pages and the look-ahead. */
+    /** The heap used by the pages and the look-ahead. */
     public long heapBytes() {
         return records.heapBytes();
     }
@@ -567,18 +598,20 @@ public final class ShareQueue {
         return records.ranges().archiving() > 0;
     }
 
-    /** When time alone next changes what a fetch can get; {@link Long#MAX_VALUE}: never. */
+    /**
+     * The next time at which a deadline changes what a fetch can get, or {@link Long#MAX_VALUE}.
+     */
     public long nextDeadlineMillis(ShareRules rules, long nowMillis) {
         if (!rules.deadLetters() && isArchiving()) {
             return nowMillis;
         }
-        long turn = dispatcher.nextDeadlineMillis(nowMillis);
+        long candidateDeadline = dispatcher.nextDeadlineMillis(nowMillis);
         // Pages that are due already wait for room, which only another step makes.
         long due =
                 records.parked().firstDueMillis() > nowMillis
                         ? records.parked().firstDueMillis()
                         : Long.MAX_VALUE;
-        return Math.min(Math.min(turn, due), records.ranges().nextDeadlineMillis());
+        return Math.min(Math.min(candidateDeadline, due), records.ranges().nextDeadlineMillis());
     }
 
     private void commit(Ranges next, Transitions change) {

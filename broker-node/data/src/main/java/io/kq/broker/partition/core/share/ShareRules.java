@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group's configs as the state machine needs them. They may differ from one step to the next.
  *
- * @param unfinishedMax no new batch is started at this many unfinished records
+ * @param unfinishedMax the number of unfinished records at which a fetch starts no new batch
  * @param deadLetters whether the group has a dead-letter topic
- * @param fairness null: records are delivered and counted as in Kafka
+ * @param fairness null if fair delivery is off, and records are delivered and counted as in Kafka
  * @param parks whether waiting records move to {@link ParkedPage}s
  */
 public record ShareRules(
@@ -25,7 +25,7 @@ public record ShareRules(
     /** With a lower limit, Kafka does not throttle redeliveries. */
     private static final int THROTTLED_LIMIT_MIN = 3;
 
-    /** A fetch that was lost is delivered again in this many parts. */
+    /** After one loss, the records of a fetch are redelivered in this many smaller fetches. */
     private static final int SUSPECT_PARTS = 16;
 
     boolean isFair() {
@@ -41,7 +41,7 @@ public record ShareRules(
                 : suspicion;
     }
 
-    /** The size of the fetch that the records get to themselves; 0 if they need none. */
+    /** The most records per fetch if these records must be delivered in isolation; otherwise 0. */
     long isolatedCount(Range range) {
         boolean throttled =
                 (isFair() || deliveryLimit >= THROTTLED_LIMIT_MIN)

@@ -8,8 +8,8 @@ import java.util.Map;
  * page is finished.
  *
  * @param endOffset the first offset that was never delivered
- * @param leaderEpoch in which the offsets were read
- * @param ranges ascending; acquired only with key order
+ * @param leaderEpoch the leader epoch in which the offsets were read
+ * @param ranges the unfinished records, ascending. They include acquired ones only with key order.
  * @param parked how many records its {@link ParkedPage}s have
  * @param retryRound counts how often all backoffs were ended
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
@@ -40,12 +40,15 @@ public record ShareSnapshot(
                 endOffset, leaderEpoch, ranges, totals, count, retryRound, chosenDelays, holders);
     }
 
-    /** Of a group that begins at this offset. */
+    /** The snapshot of a group that starts at this offset. */
     public static ShareSnapshot startingAt(long offset, int leaderEpoch) {
         return new ShareSnapshot(offset, leaderEpoch, List.of(), ShareTotals.ZERO);
     }
 
-    /** For a log that has lost its records from {@code offset} on, and will reuse the offsets. */
+    /**
+     * Drops the state from {@code offset} on, for a log that has lost those records and will reuse
+     * their offsets.
+     */
     public ShareSnapshot truncatedTo(long offset) {
         Rewrite rewrite = new Rewrite(Ranges.of(ranges));
         rewrite.replace(offset, Long.MAX_VALUE, lost -> null);

@@ -3,14 +3,14 @@ package io.kq.broker.partition.core.share;
 import io.kq.protocol.OffsetRanges;
 
 /**
- * The figures of one share partition.
+ * The offsets and record counts of one share partition.
  *
  * @param startOffset every record before it is finished
  * @param endOffset the first offset that was never delivered
- * @param unfinished the records between them that are available or in one of the other three states
- * @param waiting in backoff
- * @param oldestOffset the first that is neither finished nor scheduled
- * @param skipped finished offsets, which count from the end offset on
+ * @param unfinished the records between them that are available, acquired, waiting or archiving
+ * @param waiting the records in backoff
+ * @param oldestOffset the first offset that is neither finished nor scheduled
+ * @param skipped offsets that were finished elsewhere; only those from the end offset on count
  */
 public record ShareStatus(
         long startOffset,

@@ -1,7 +1,8 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * Who may write a share partition's stored state, and that owner's last write.
+ * The fencing token of a share partition's stored state: it identifies the leader that may write
+ * the state, and that leader's last write.
  *
  * @param stateEpoch from the group's coordinator; it grows with each reset
  * @param leaderEpoch of the partition leader
@@ -10,7 +11,7 @@ package io.kq.broker.partition.core.share;
  */
 public record StateOwner(long stateEpoch, int leaderEpoch, long generation, long sequence) {
 
-    /** Of a state that does not exist. */
+    /** The owner of a state that does not exist. */
     public static final StateOwner NONE = new StateOwner(-1, -1, 0, 0);
 
     /** Whether a leader with these epochs may replace this owner. */

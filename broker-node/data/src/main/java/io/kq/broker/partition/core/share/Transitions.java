@@ -10,8 +10,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transitions of records in one step of a queue. A null result means that they are finished.
- * Nothing changes before {@link #commit}.
+ * Computes the state transitions of records during one step of a {@link ShareQueue}. Each method
+ * returns the records' next state, or null if they are finished. The holders and totals change only
+ * in {@link #commit}, so a step that throws has no effect on them.
  */
 final class Transitions {
 
@@ -41,7 +42,7 @@ final class Transitions {
             case ACQUIRED -> due ? lost(range, rules.backoff()) : range;
             case WAITING -> due ? range.in(State.AVAILABLE, 0) : range;
             case REJECTED, EXHAUSTED, MALFORMED_TIME, BEYOND_RETENTION, UNDECODABLE ->
-                    givenUp(range, range.state());
+                    startArchiving(range, range.state());
         };
     }
 
@@ -59,7 +60,7 @@ final class Transitions {
                             outcome.delayMillis() == Acknowledgement.GROUP_BACKOFF
                                     ? waitMillis(range, rules.backoff())
                                     : outcome.delayMillis());
-            case REJECT -> givenUp(range, State.REJECTED);
+            case REJECT -> startArchiving(range, State.REJECTED);
             case RENEW -> renewed(range);
         };
     }
@@ -88,13 +89,13 @@ final class Transitions {
         int strikes = range.losses().strikes();
         return strikes >= Fairness.STRIKES_MIN
                         && range.attempts() + strikes >= rules.deliveryLimit()
-                ? givenUp(range, State.EXHAUSTED)
+                ? startArchiving(range, State.EXHAUSTED)
                 : retried(range, waitMillis(range, backoff));
     }
 
     private @Nullable Range released(Range range, long wait) {
         return range.attempts() >= rules.deliveryLimit()
-                ? givenUp(range, State.EXHAUSTED)
+                ? startArchiving(range, State.EXHAUSTED)
                 : retried(range, wait);
     }
 
@@ -106,7 +107,7 @@ final class Transitions {
         return wait == 0 ? range.in(State.AVAILABLE, 0) : range.in(State.WAITING, nowMillis + wait);
     }
 
-    private @Nullable Range givenUp(Range range, State cause) {
+    private @Nullable Range startArchiving(Range range, State cause) {
         if (rules.deadLetters()) {
             return range.in(cause, 0);
         }

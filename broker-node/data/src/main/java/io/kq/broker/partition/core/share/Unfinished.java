@@ -12,8 +12,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a queue keeps its unfinished records: in ranges, which fetches and acknowledgements change,
- * in pages, and ahead of its end offset. This moves them between the three.
+ * Holds a queue's unfinished records, and moves them between three places: the {@link Ranges},
+ * which fetches and acknowledgements change; the {@link ParkedPages}, for records that wait; and
+ * the {@link LookAhead}, for records that are decoded but still beyond the end offset. It
+ * increments the revision with each change that must be stored.
  */
 final class Unfinished {
 
@@ -30,10 +32,13 @@ final class Unfinished {
     /** Null without key order. */
     private @Nullable KeyOrder keys;
 
-    /** Whether key order is new, so that the ranges may still have records that it blocks. */
-    private boolean unordered;
+    /**
+     * Whether key order has just been enabled, so that the ranges may still have records that it
+     * must block.
+     */
+    private boolean keyOrderPending;
 
-    /** Invariant: all are below {@link #endOffset}. */
+    /** The unfinished records that are not parked. Invariant: all are below {@link #endOffset}. */
     private Ranges ranges;
 
     /** The first offset that was never delivered or admitted. Invariant: never falls. */
@@ -91,12 +96,15 @@ final class Unfinished {
         return revision;
     }
 
-    /** With key order, or the next leader could deliver a key that a member still works on. */
+    /**
+     * Locks are stored with key order. Otherwise the next leader could deliver a key that a member
+     * is still working on.
+     */
     boolean storesLocks() {
         return keys != null;
     }
 
-    /** For a change of locks only. */
+    /** Applies a change that affects only locks. It must be stored only if locks are. */
     void relock(Ranges next) {
         ranges = next;
         revision += storesLocks() ? 1 : 0;
@@ -108,7 +116,7 @@ final class Unfinished {
         }
     }
 
-    /** For a change that must be stored. */
+    /** Applies a change that must be stored. */
     void commit(Ranges next) {
         Invariant.check(next.unfinished() <= ranges.unfinished(), "a finished record came back");
         noteFinished(next);
@@ -116,7 +124,10 @@ final class Unfinished {
         revision++;
     }
 
-    /** The offsets below {@code reached} that are not in the ranges had no record. */
+    /**
+     * Applies new ranges and advances the end offset to {@code reached}. The new offsets that are
+     * in no range had no record to deliver.
+     */
     void extend(Ranges next, long reached, long nowMillis) {
         if (next.unfinished() - ranges.unfinished() < reached - endOffset
                 || next.archiving() > ranges.archiving()
@@ -166,7 +177,7 @@ final class Unfinished {
                                 recordsMax - ranges.unfinished(),
                                 spareBytes,
                                 nowMillis)));
-        unordered = false;
+        keyOrderPending = false;
         return revision > revisionBefore || endOffset > endBefore;
     }
 
@@ -186,7 +197,7 @@ final class Unfinished {
 
     /** A fetch has failed to read at the span's start. */
     void onUnreadable(Unreadable.Span span, long nowMillis) {
-        // A look-ahead cannot pass records whose keys and times it does not know.
+        // A look-ahead cannot skip records whose keys and delivery times it does not know.
         if (span.start() == endOffset && lookAhead == null) {
             long unfinishedEnd = finished.offsets().nextBound(endOffset);
             long end = Math.min(Math.min(span.end(), unfinishedEnd), endOffset + SKIPPED_MAX);
@@ -288,7 +299,7 @@ final class Unfinished {
         return !next.ranges().isEmpty();
     }
 
-    /** Brings back the parked records at these offsets, still waiting. */
+    /** Unparks the records at these offsets, without ending their wait. */
     void unpark(List<Range> offsets) {
         move(parking().unpark(ranges, offsets));
     }
@@ -314,7 +325,7 @@ final class Unfinished {
             keys = null;
         } else if (lookAhead == null || (keys != null) != deferral.byKey()) {
             keys = deferral.byKey() ? new KeyOrder(parked, random.nextLong()) : null;
-            unordered = deferral.byKey();
+            keyOrderPending = deferral.byKey();
             lookAhead = new LookAhead(keys);
         }
         return lookAhead;
@@ -327,10 +338,10 @@ final class Unfinished {
 
     /** The ranges whose available records may be acquired. */
     Ranges deliverable(ShareRules rules) {
-        return lookAhead(rules) != null && unordered ? Ranges.EMPTY : ranges;
+        return lookAhead(rules) != null && keyOrderPending ? Ranges.EMPTY : ranges;
     }
 
-    /** Returns whether anything has had to wait for this write. */
+    /** Notes that a revision is stored, and returns whether page changes were waiting for that. */
     boolean onStored(long storedRevision) {
         boolean waited = !parked.isChangeable();
         parked.onStored(storedRevision);
@@ -384,7 +395,7 @@ final class Unfinished {
                 finished.offsets());
     }
 
-    /** Beside the ranges. */
+    /** The heap used by the pages and the look-ahead. */
     long heapBytes() {
         return parked.heapBytes() + (lookAhead == null ? 0 : lookAhead.heapBytes());
     }

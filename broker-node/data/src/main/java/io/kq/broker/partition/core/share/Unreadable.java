@@ -34,7 +34,7 @@ public final class Unreadable {
         spans.put(end, new Span(start, end));
     }
 
-    /** Ends the span that has this offset there, and returns the offsets that it has lost. */
+    /** Truncates the span that contains this offset, and returns the part that was cut off. */
     Span truncateAt(long offset) {
         Span span = from(offset);
         if (span == null || span.start() > offset) {

@@ -5,8 +5,8 @@ import io.kq.runtime.Invariant;
 import java.util.List;
 
 /**
- * What one member holds in all partitions of a node, and how fast it works. Those partitions'
- * queues share it, so it is safe for any thread.
+ * Tracks how many records one member holds in all partitions of a node, and how fast it works. The
+ * queues of those partitions share the instance, so it is thread-safe.
  */
 public final class Workload {
 
@@ -16,7 +16,7 @@ public final class Workload {
     private long heldSuspects;
     private long heldOnTrial;
 
-    /** Since it last held nothing. */
+    /** The records delivered since the member last held none. */
     private long delivered;
 
     private long isolatedFetches;
@@ -39,17 +39,18 @@ public final class Workload {
     }
 
     /**
-     * How many more records a response with {@code taken} gets from a partition with other members.
+     * How many more records a response that already has {@code taken} may get from a partition with
+     * other members.
      *
-     * @param backlog its share of the records that are ready
-     * @param locks its share of the partition's locks
+     * @param backlog the member's share of the records that are ready
+     * @param locks the member's share of the partition's locks
      */
     synchronized long portion(long backlog, long locks, long taken, long nowMillis) {
         long portion = pace.portion(backlog, held == 0 ? nowMillis - sinceMillis : 0) - taken;
         return pace.isSlow() ? Math.min(portion, locks) : portion;
     }
 
-    /** Names the member's principal, which is stored with its locks. */
+    /** Sets the member's principal, which is stored with its locks. */
     public void ownedBy(String owner) {
         principal = owner;
     }
@@ -67,7 +68,10 @@ public final class Workload {
         return held > 0;
     }
 
-    /** Grows with each acquisition that must have its response to itself. */
+    /**
+     * Counts the acquisitions that need a response of their own. A fetch stops adding partitions
+     * when it grows.
+     */
     public synchronized long isolatedFetches() {
         return isolatedFetches;
     }
@@ -84,7 +88,7 @@ public final class Workload {
         return heldSuspects > 0 ? Suspicion.SUSPECT : Suspicion.ON_TRIAL;
     }
 
-    /** Whether the record that it holds has been its only one all along. */
+    /** Whether only one record has been delivered since the member last held none. */
     synchronized boolean hasSingleRecord() {
         return delivered == 1;
     }

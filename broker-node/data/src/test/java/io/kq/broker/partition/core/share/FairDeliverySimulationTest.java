@@ -37,7 +37,7 @@ class FairDeliverySimulationTest {
     }
 
     @Test
-    void onlyPoisonIsGivenUp() {
+    void onlyPoisonRecordsAreArchived() {
         List<Job> jobs = jobs(200, i -> new Job(10, i % 10 == 3 ? 1 : 0, i % 37 == 0));
         assertThat(new WorkerSimulation(0, jobs, 1, 4, 5, false).run(1, 0).dead())
                 .hasSizeGreaterThan(6);
@@ -50,7 +50,7 @@ class FairDeliverySimulationTest {
     }
 
     @Test
-    void densePoisonOnSeveralBrokersTakesNoGoodJobWithIt() {
+    void manyPoisonRecordsOnSeveralBrokersArchiveNoGoodJob() {
         List<Job> jobs = jobs(120, i -> new Job(10 + i % 3 * 200, i % 10 == 3 ? 1 : 0, i % 7 < 2));
         List<Integer> poison =
                 IntStream.range(0, 120).filter(i -> jobs.get(i).poison()).boxed().toList();
@@ -126,7 +126,7 @@ class FairDeliverySimulationTest {
     }
 
     @Test
-    void aRecordThatNeedsAResponseToItselfHoldsBackNoOther() {
+    void anIsolatedRecordBlocksNoOther() {
         ShareRules rules =
                 new ShareRules(
                         30_000,
@@ -166,7 +166,7 @@ class FairDeliverySimulationTest {
     }
 
     @Test
-    void restartsCostNoJob() {
+    void workerRestartsArchiveNoJob() {
         List<Job> jobs = jobs(300, i -> new Job(100, i % 10 == 0 ? 1 : 0, false));
         assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(1, 6).dead()).isNotEmpty();
         seeds(100)

@@ -143,7 +143,7 @@ class ShareQueueTest {
     }
 
     @Test
-    void theReceiptOfAnEarlierDeliverySettlesNothing() {
+    void theReceiptOfAnEarlierDeliveryAcknowledgesNothing() {
         append(1);
         fetch("a", 1);
         now += LOCK;
@@ -312,7 +312,7 @@ class ShareQueueTest {
     }
 
     @Test
-    void offsetsThatALogHasLostAreDeliveredAnew() {
+    void offsetsReusedAfterATruncationAreDeliveredAgain() {
         append(10);
         fetch("a", 10);
         acknowledge("a", 2, 7, ACCEPT);
