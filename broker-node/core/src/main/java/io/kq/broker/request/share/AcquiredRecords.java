@@ -22,7 +22,7 @@ import java.util.List;
  * @param sizeBytes an upper bound of the records' size in a message
  * @param taken the offsets of {@code records}
  * @param gaps offsets without a record
- * @param left offsets that did not fit
+ * @param left the offsets whose records did not fit into the size limit
  */
 public record AcquiredRecords(
         TopicIdPartition partition,
@@ -32,7 +32,9 @@ public record AcquiredRecords(
         List<AcquiredRange> gaps,
         List<AcquiredRange> left) {
 
-    /** The fields around a record's bytes, of which a topic's name is the longest. */
+    /**
+     * The size of the fields around a record in a message, of which the topic name is the longest.
+     */
     private static final int RECORD_OVERHEAD_BYTES = 320;
 
     private static final int HEADER_OVERHEAD_BYTES = 16;
@@ -41,7 +43,7 @@ public record AcquiredRecords(
     public record Delivered(BatchRecord record, int deliveryCount, boolean logAppendTime) {}
 
     /**
-     * Reads the slice, which stays the caller's. Blocking.
+     * Reads and decompresses the slice, which the caller must still close. Blocks.
      *
      * @param atLeastOne whether the first record may exceed {@code bytesMax}
      * @throws RejectedException STORAGE_FAULT, CORRUPT_BATCH, OVERLOADED
@@ -76,27 +78,35 @@ public record AcquiredRecords(
             long bytesMax,
             boolean atLeastOne,
             UnpackBudget budget) {
-        Sorter sorter = new Sorter(acquired, bytesMax, atLeastOne);
-        while (batches.hasRemaining() && sorter.wantsMore()) {
+        Classifier classifier = new Classifier(acquired, bytesMax, atLeastOne);
+        while (batches.hasRemaining() && classifier.wantsMore()) {
             try (UnpackBudget.Unpacked batch = budget.nextToRead(batches)) {
                 RecordReader reader = batch.reader();
-                while (!reader.isControl() && sorter.wantsMore() && reader.advance()) {
-                    sorter.offer(reader);
+                while (!reader.isControl() && classifier.wantsMore() && reader.advance()) {
+                    classifier.offer(reader);
                 }
             }
         }
-        List<AcquiredRange> left = List.copyOf(sorter.open);
-        if (!sorter.full) {
-            sorter.gaps.addAll(left);
+        List<AcquiredRange> left = List.copyOf(classifier.remaining);
+        if (!classifier.full) {
+            classifier.gaps.addAll(left);
             left = List.of();
         }
         return new AcquiredRecords(
-                partition, sorter.records, sorter.bytes, sorter.taken, sorter.gaps, left);
+                partition,
+                classifier.records,
+                classifier.bytes,
+                classifier.taken,
+                classifier.gaps,
+                left);
     }
 
-    /** Walks the records and the acquired ranges together. */
-    private static final class Sorter {
-        private final Deque<AcquiredRange> open;
+    /**
+     * Walks the records and the acquired ranges together, and classifies each offset as taken or as
+     * a gap.
+     */
+    private static final class Classifier {
+        private final Deque<AcquiredRange> remaining;
         private final long bytesMax;
         private final boolean atLeastOne;
         private final List<Delivered> records = new ArrayList<>();
@@ -105,20 +115,20 @@ public record AcquiredRecords(
         private long bytes;
         private boolean full;
 
-        Sorter(List<AcquiredRange> acquired, long bytesMax, boolean atLeastOne) {
-            this.open = new ArrayDeque<>(acquired);
+        Classifier(List<AcquiredRange> acquired, long bytesMax, boolean atLeastOne) {
+            this.remaining = new ArrayDeque<>(acquired);
             this.bytesMax = bytesMax;
             this.atLeastOne = atLeastOne;
         }
 
         boolean wantsMore() {
-            return !full && !open.isEmpty();
+            return !full && !remaining.isEmpty();
         }
 
         void offer(RecordReader reader) {
             long offset = reader.offset();
             moveBefore(offset, gaps);
-            if (open.isEmpty() || open.getFirst().firstOffset() > offset) {
+            if (remaining.isEmpty() || remaining.getFirst().firstOffset() > offset) {
                 return;
             }
             long size =
@@ -131,18 +141,18 @@ public record AcquiredRecords(
                 records.add(
                         new Delivered(
                                 reader.record(),
-                                open.getFirst().deliveryCount(),
+                                remaining.getFirst().deliveryCount(),
                                 reader.header().hasLogAppendTime()));
                 moveBefore(offset + 1, taken);
             }
         }
 
         private void moveBefore(long end, List<AcquiredRange> target) {
-            while (!open.isEmpty() && open.getFirst().firstOffset() < end) {
-                AcquiredRange range = open.removeFirst();
+            while (!remaining.isEmpty() && remaining.getFirst().firstOffset() < end) {
+                AcquiredRange range = remaining.removeFirst();
                 int count = range.deliveryCount();
                 if (range.lastOffset() >= end) {
-                    open.addFirst(new AcquiredRange(end, range.lastOffset(), count));
+                    remaining.addFirst(new AcquiredRange(end, range.lastOffset(), count));
                 }
                 long first = range.firstOffset();
                 AcquiredRange before = target.isEmpty() ? null : target.get(target.size() - 1);

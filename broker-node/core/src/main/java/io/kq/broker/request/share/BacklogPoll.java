@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Has the leaders describe the share groups that this node coordinates. Only a coordinator knows of
- * a group without workers, and a leader reports metrics for what it has described.
+ * Periodically asks the partition leaders to describe the share groups that this node coordinates.
+ * A leader reports metrics for the share partitions that it has described, and only the coordinator
+ * knows of a group without workers.
  */
 public record BacklogPoll(
         Supplier<Optional<Coordination>> coordination, ShareProgress leaders, EventLoop timers) {
@@ -28,7 +29,8 @@ public record BacklogPoll(
         List<ShareGroup> groups = coordinated();
         for (int i = 0; i < groups.size(); i++) {
             ShareGroup group = groups.get(i);
-            // Spread out, and independent: a leader that does not respond delays no other group.
+            // The polls are spread over the interval and are independent, so a leader that does not
+            // respond delays no other group.
             timers.schedule(INTERVAL.multipliedBy(i).dividedBy(groups.size()), () -> poll(group));
         }
         timers.schedule(INTERVAL, this::start);

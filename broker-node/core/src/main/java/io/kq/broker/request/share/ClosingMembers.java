@@ -16,7 +16,7 @@ final class ClosingMembers {
 
     private static final int COUNT_MAX = 256;
 
-    /** The oldest first. */
+    /** When each member's session closed, the oldest first. */
     private final Map<ShareSessions.Key, Long> closedNanos = new LinkedHashMap<>();
 
     synchronized void add(ShareSessions.Key member, long nowNanos) {
@@ -27,7 +27,7 @@ final class ClosingMembers {
         }
     }
 
-    /** The member has come back. */
+    /** Forgets a member that has opened a session again. */
     synchronized void remove(ShareSessions.Key member) {
         closedNanos.remove(member);
     }

@@ -36,7 +36,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiFunction;
 
-/** This node's part in share groups: the share partitions and the states that it leads. */
+/**
+ * Creates and owns this node's share group components: the share partitions and state topic
+ * partitions that it leads, the sessions, and their threads and memory budgets. As a {@link
+ * ShareNode}, it serves the calls that {@link ShareRouter} routes to this node. Thread-safe.
+ */
 final class LocalShares implements ShareNode, AutoCloseable {
 
     private static final int WAITING_MAX = 100_000;
@@ -89,7 +93,10 @@ final class LocalShares implements ShareNode, AutoCloseable {
         return holds;
     }
 
-    /** Registers a store, whose limit is also bounded by the heap. */
+    /**
+     * Creates and registers the budget of an in-memory store. Its limit is lowered to what fits the
+     * heap.
+     */
     StoreBudget budget(Store store, long limit) {
         StoreHeap heap = host.stores().sharedHeap();
         HeapLimit bytes =

@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts the records that this node has sent to one member, which has yet to try to acknowledge
- * them. If a share partition is reloaded on the same node, it still can. They must not be repeated
- * then: the acknowledgement would free the key while the repetition waits in the member's buffer.
- * Any thread.
+ * Counts the records that this node has sent to one member, and that the member has not yet tried
+ * to acknowledge. If a share partition is reloaded on the same node, the member can still
+ * acknowledge those records, so they must not be redelivered to it: the acknowledgement would
+ * unblock the key while the second copy still waits in the member's buffer. Thread-safe.
  */
 final class PendingAcknowledgements {
 
     /**
-     * Of one partition.
+     * The pending records of one partition.
      *
      * @param current the records that this owner has sent
-     * @param earlier those of its predecessors on this node
+     * @param earlier the records that earlier owners on this node have sent
      */
     private record Counts(int ownerId, int leaderEpoch, long current, long earlier) {
         Counts plus(long sent) {
@@ -44,7 +44,10 @@ final class PendingAcknowledgements {
     /** The owners to which the member has not acknowledged anything yet. */
     private final Map<TopicIdPartition, InheritedLocks> unconfirmed = new HashMap<>();
 
-    /** Returns whether the member can acknowledge nothing here that an earlier owner sent. */
+    /**
+     * Notes a fetch, and returns true if no record from an earlier owner can still be acknowledged
+     * here. Only then may inherited records be redelivered to the member.
+     */
     synchronized boolean onFetch(TopicIdPartition id, LedShare share) {
         Counts known = byPartition.get(id);
         int ownerId = share.partition().ownerId();
@@ -70,7 +73,10 @@ final class PendingAcknowledgements {
                 read.partition(), (id, known) -> known.plus(read.recordCount()));
     }
 
-    /** The client keeps only the records whose renewal has succeeded. */
+    /**
+     * Subtracts the acknowledged records. A successful renewal is the exception, because the client
+     * keeps those records.
+     */
     synchronized void onAcknowledged(
             TopicIdPartition id, List<Acknowledgement> all, boolean succeeded) {
         Counts known = byPartition.get(id);

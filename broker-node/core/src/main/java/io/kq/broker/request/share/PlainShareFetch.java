@@ -16,16 +16,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A share fetch for clients without a batch codec. They get exactly the records that they hold, so
- * the node acknowledges the gaps itself, and gives back what does not fit once it is decompressed.
- * Any thread; never blocks.
+ * A share fetch for clients that cannot decode record batches. Such a client receives exactly the
+ * records that it has acquired. So the node acknowledges the gaps itself, and gives back the
+ * records that exceed the size limit once they are decompressed. Thread-safe; never blocks.
  */
 public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
 
     /**
-     * Who fetches.
+     * The member on whose behalf a request runs.
      *
-     * @param principal of the client, also if another node makes the call; empty: not known
+     * @param principal the client's principal, even if another node makes the call; empty if
+     *     unknown
      */
     public record Member(
             RequestContext context, String groupId, String memberId, String principal) {
@@ -38,7 +39,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
     /**
      * What was acquired.
      *
-     * @param failure of some partition
+     * @param failure the error of the first partition that failed
      */
     public record Result(
             List<AcquiredRecords> partitions,
@@ -48,7 +49,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
     /**
      * Acquires records from partitions that this node leads. Cancelling the result gives them back.
      *
-     * @param bytesMax of the decompressed records; exceeded only by the first
+     * @param bytesMax the limit on the decompressed records, which only the first record may exceed
      * @throws RejectedException as {@link ShareRequests#session} and {@link ShareSession#fetch}
      */
     public CompletableFuture<Result> fetch(
@@ -78,9 +79,10 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
 
     /** Undoes a fetch whose records were not sent. */
     public void giveBack(Member member, Result result) {
-        RequestContext own = member.context().asInternal("share fetch");
+        RequestContext internal = member.context().asInternal("share fetch");
         for (AcquiredRecords one : result.partitions()) {
-            shares.giveBack(own, member.groupId(), member.memberId(), one.partition(), one.taken());
+            shares.giveBack(
+                    internal, member.groupId(), member.memberId(), one.partition(), one.taken());
         }
     }
 
@@ -109,7 +111,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
             bytes += one.sizeBytes();
         }
         fetched.reads().forEach(read -> read.slice().close());
-        partitions.forEach(one -> settleUndelivered(member, one));
+        partitions.forEach(one -> handleUndelivered(member, one));
         partitions.removeIf(one -> one.records().isEmpty());
         return new Result(partitions, fetched.lockDuration(), failure(fetched));
     }
@@ -122,10 +124,11 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
         return Optional.ofNullable(found);
     }
 
-    private void settleUndelivered(Member member, AcquiredRecords one) {
-        RequestContext own = member.context().asInternal("share fetch");
+    private void handleUndelivered(Member member, AcquiredRecords one) {
+        RequestContext internal = member.context().asInternal("share fetch");
         if (!one.left().isEmpty()) {
-            shares.giveBack(own, member.groupId(), member.memberId(), one.partition(), one.left());
+            shares.giveBack(
+                    internal, member.groupId(), member.memberId(), one.partition(), one.left());
         }
         if (!one.gaps().isEmpty()) {
             List<Acknowledgement> gaps =
@@ -140,7 +143,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
             // If this fails, a later fetch acquires the gaps again.
             var unused =
                     shares.acknowledge(
-                            own,
+                            internal,
                             member.groupId(),
                             member.memberId(),
                             Map.of(one.partition(), gaps));

@@ -12,7 +12,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class PositionReads {
     private PositionReads() {}
 
-    /** The results of those that succeed, within the limit for one group. */
+    /**
+     * Merges the results of the reads that succeed, and cuts them to the limit on ranges for one
+     * group.
+     */
     static CompletableFuture<Map<TopicIdPartition, SharePosition>> merged(
             List<CompletableFuture<Map<TopicIdPartition, SharePosition>>> reads) {
         Map<TopicIdPartition, SharePosition> found = new ConcurrentSkipListMap<>();

@@ -12,7 +12,10 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Takes the questions of the {@link QueueHolds} to coordinators and leaders. */
+/**
+ * Routes the requests of {@link QueueHolds} to group coordinators, partition leaders and the
+ * controller.
+ */
 record RoutedDirectory(ShareHost host, ShareRouter router) implements QueueHolds.Directory {
 
     @Override

@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** One fetch, from its wait for records until they may be sent. */
+/**
+ * One share fetch in progress. It waits for records, confirms that this node still owned their
+ * share partitions when it acquired them, rechecks the client's permissions if the ACLs have
+ * changed, and charges the quota. Records that fail a check are given back, and their partition
+ * gets an error.
+ */
 final class ShareFetch {
 
     private final ShareHost host;
@@ -32,8 +37,9 @@ final class ShareFetch {
     }
 
     /**
-     * Completing the result from outside ends the wait, and gives back what was acquired. {@code
-     * sending} sees the reads before the result completes.
+     * Starts the fetch. If the caller completes or cancels the result, the wait ends and any
+     * acquired records are given back. {@code sending} receives the reads before the result
+     * completes.
      */
     CompletableFuture<ShareFetchResult> start(
             SharePass pass, Duration waitMax, Consumer<List<ShareRead>> sending) {
@@ -57,7 +63,8 @@ final class ShareFetch {
     }
 
     private CompletableFuture<List<SharePass.Taken>> confirm(List<SharePass.Taken> taken) {
-        // Not when the fetch began: the node may have been paused and replaced during the wait.
+        // Check ownership as of now, not as of the fetch's start: the node may have been paused and
+        // replaced during the wait.
         long nowNanos = host.clock().nanoTime();
         List<CompletableFuture<SharePass.Taken>> checks = new ArrayList<>(taken.size());
         for (SharePass.Taken one : taken) {
@@ -76,7 +83,7 @@ final class ShareFetch {
                                         .toList());
     }
 
-    /** The poll may have waited for minutes, and a permission may be gone. */
+    /** Checks the permissions again, because one may have been revoked during a wait of minutes. */
     private SharePass.Taken reauthorized(SharePass.Taken taken) {
         if (context.aclVersion() == aclVersion || taken.read().failure() != null) {
             return taken;
@@ -105,7 +112,7 @@ final class ShareFetch {
         long bytes = 0;
         for (SharePass.Taken one : taken) {
             reads.add(one.read());
-            bytes += count(one.read());
+            bytes += recordTraffic(one.read());
         }
         return new ShareFetchResult(
                 reads,
@@ -114,7 +121,7 @@ final class ShareFetch {
                 () -> taken.forEach(SharePass.Taken::giveBack));
     }
 
-    private int count(ShareRead read) {
+    private int recordTraffic(ShareRead read) {
         int bytes = read.slice().sizeBytes();
         String topic = host.metadata().image().topicNames().get(read.partition().topicId());
         if (bytes > 0 && topic != null) {

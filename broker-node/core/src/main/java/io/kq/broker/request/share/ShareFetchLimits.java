@@ -3,11 +3,12 @@ package io.kq.broker.request.share;
 import java.time.Duration;
 
 /**
- * When a fetch completes, and with how much.
+ * The limits of a share fetch, and how its client behaves.
  *
- * @param recordsMax over all partitions; less than 1: it completes at once, without records
+ * @param recordsMax the limit over all partitions. Below 1, the fetch completes at once, without
+ *     records.
  * @param exact whether {@code recordsMax} also applies within a batch
- * @param bytesMax exceeded only by the first batch
+ * @param bytesMax the size limit, which only the first batch may exceed
  * @param acquiresMarkers whether the member acquires transaction markers, and acknowledges them as
  *     gaps. Otherwise the node skips them.
  * @param fannedOut whether the client fetches from all leaders at once, and starts to work on the

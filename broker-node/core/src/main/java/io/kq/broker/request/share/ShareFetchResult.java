@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * What a fetch acquired. The receiver closes the slices, or else calls {@link #giveBack}.
  *
- * @param reads of the partitions that have records or an error
+ * @param reads one for each partition that has records or an error
  * @param throttle how long the caller must be throttled
  */
 public record ShareFetchResult(

@@ -38,10 +38,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicCreator creates a topic with the node's identity, unless it exists
  * @param topicConfigurer changes a topic's configs with the node's identity
- * @param allStarts asks a group's coordinator for those of all its partitions
- * @param members asks a group's coordinator for their ids
+ * @param allStarts asks a group's coordinator for the start offsets and state epochs of all its
+ *     partitions
+ * @param members asks a group's coordinator for the ids of its members
  * @param nodes another node, by its id
- * @param random for any thread
+ * @param random a source that any thread may use
  */
 public record ShareHost(
         int nodeId,
@@ -88,14 +89,20 @@ public record ShareHost(
         throw ((RemoteLeader) route).notLeader();
     }
 
-    /** The same for a client, which must be allowed to read the topic. */
+    /**
+     * Returns the partition's leader on this node, after checking that the client may read the
+     * topic.
+     */
     PartitionLeader leader(RequestContext context, TopicIdPartition partition) {
         String topic = topicName(partition);
         requireRead(context, topic);
         return leader(topic, partition.partition(), partition.topicId());
     }
 
-    /** Requests name topics by id, so a denial must not reveal the name. */
+    /**
+     * Requires Read on the topic. Requests identify topics by id, so the error reveals the name
+     * only to a client that may describe the topic.
+     */
     static void requireRead(RequestContext context, String topic) {
         Resource resource = Resource.topic(topic);
         RejectedException denial = context.check(Operation.FETCH, resource).orElse(null);

@@ -14,30 +14,40 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What one node does for the share partitions of others. Not authorized. Any thread; never blocks.
+ * The calls that nodes make to each other for share groups. The methods do not authorize their
+ * caller. Thread-safe; never blocks.
  */
 public interface ShareNode {
 
-    /** At the leader of this partition of the state topic: {@link StatePartition#apply}. */
+    /** Runs {@link StatePartition#apply}. The node must lead this partition of the state topic. */
     CompletableFuture<List<StateCommand.Result>> apply(
             int statePartition, List<StateCommand> commands);
 
-    /** At the leader of the partitions. */
+    /** Returns the group's backlog in each partition. The node must lead them. */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts);
 
-    /** The same for their positions. Leaves out the partitions that it cannot read. */
+    /**
+     * Returns the group's position in each partition, and leaves out those that the node cannot
+     * read.
+     */
     CompletableFuture<Map<TopicIdPartition, SharePosition>> positions(
             String groupId, Map<TopicIdPartition, ShareStart> starts);
 
-    /** At the leader of the partition. Completes when the batch is committed. */
+    /**
+     * Appends dead letters to a partition that the node leads. Completes when the batch is
+     * committed.
+     */
     CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch);
 
     /** As {@link #describe}, and then makes the waiting records due. */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
             String groupId, Map<TopicIdPartition, ShareStart> starts);
 
-    /** At the leader of the partition: ends the locks on these records. */
+    /**
+     * Drops the inherited locks of records that were never sent. The node must lead their
+     * partition.
+     */
     CompletableFuture<Void> returnUnsent(UnsentRecords unsent);
 
     /** {@link MemberReservation#reserveFor}; {@code principal} is that of the member's session. */

@@ -46,8 +46,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The entry to the records of share groups, for all listeners. Fetching and acknowledging need Read
- * on the group and on the topic, and the partition's leader. Any thread; never blocks.
+ * The entry point for fetching and acknowledging the records of share groups, for all listeners.
+ * Such a request needs Read on the group and on the topic, and must reach the partition's leader.
+ * Administrative queries work on any node, which routes them to the leaders.
+ *
+ * <p>This class also schedules the periodic clean-up of sessions, share partitions and stored
+ * state. Thread-safe; never blocks.
  */
 public final class ShareRequests implements AutoCloseable {
 
@@ -224,7 +228,10 @@ public final class ShareRequests implements AutoCloseable {
                 FeatureLevel.METADATA_0_3, image().cluster().metadataVersion(), "A share group");
     }
 
-    /** For the {@link Receipt}s of what was just acquired; 0 if those locks are already lost. */
+    /**
+     * The owner id for the {@link Receipt}s of records that were just acquired, or 0 if the share
+     * partition has ended and their locks are lost.
+     */
     public int ownerId(String groupId, TopicIdPartition partition) {
         return local.partitions()
                 .find(new ShareKey(groupId, partition))
@@ -277,7 +284,7 @@ public final class ShareRequests implements AutoCloseable {
     }
 
     /**
-     * What a producer should know before it schedules a job.
+     * Returns the limits that could keep a job scheduled in this topic from running.
      *
      * @throws RejectedException PERMISSION_DENIED, TOPIC_NOT_FOUND
      */
@@ -304,8 +311,8 @@ public final class ShareRequests implements AutoCloseable {
     }
 
     /**
-     * Asks the group's coordinator and the partitions' leaders, from any node. The caller
-     * authorizes the request.
+     * Returns the group's backlog in each partition, by asking its coordinator and then the
+     * leaders. Works on any node. The caller authorizes the request.
      */
     public CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Set<TopicIdPartition> partitions) {
@@ -408,7 +415,7 @@ public final class ShareRequests implements AutoCloseable {
         return local.observed().complete(local.partitions().reports());
     }
 
-    /** Of every holder, in the partitions that this node leads. */
+    /** The status of all holds on retention in the partitions that this node leads. */
     public List<HoldStatus> holds() {
         return host.partitions().holds().status();
     }
@@ -423,7 +430,7 @@ public final class ShareRequests implements AutoCloseable {
         return local.router().oldestStateCall();
     }
 
-    /** What this node serves to the others. */
+    /** The service that other nodes call on this one. */
     public ShareNode node() {
         return local;
     }

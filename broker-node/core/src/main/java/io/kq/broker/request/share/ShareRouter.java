@@ -45,8 +45,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes state commands, dead letters and queries to the leader of their partition, and creates the
- * topics that they need. Each call is one attempt.
+ * Routes state commands, dead letters and queries to the leader of their partition, which may be
+ * this node. It creates the state topic and dead-letter topics on first use. Except for {@link
+ * #returnUnsent}, each call makes one attempt, and the caller retries. Thread-safe.
  */
 final class ShareRouter implements ShareStates, DeadLetterTopics {
 
@@ -131,10 +132,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     private CompletableFuture<List<StateCommand.Result>> tracked(
             Object key, CompletableFuture<List<StateCommand.Result>> call) {
         return stateCalls.attempt(
-                key, call, results -> results.stream().anyMatch(ShareRouter::isSettled));
+                key, call, results -> results.stream().anyMatch(ShareRouter::isFinal));
     }
 
-    private static boolean isSettled(StateCommand.Result result) {
+    private static boolean isFinal(StateCommand.Result result) {
         RejectedException error = result.failure();
         return error == null || !error.code().isRetriable();
     }
@@ -164,7 +165,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                 name, partition.partition(), node -> node.appendDeadLetters(partition, batch));
     }
 
-    /** The sender checks it too, because a large batch arrives as an ordinary write. */
+    /**
+     * Requires that the topic has opted in to dead letters. The sending node checks this too,
+     * because a large batch reaches the leader as an ordinary write.
+     */
     static void requireOptIn(String name, @Nullable TopicImage topic) {
         if (topic == null
                 || topic.internal()
@@ -216,7 +220,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                         });
     }
 
-    /** Retries for a few seconds. If that fails, the locks expire. */
+    /**
+     * Reports unsent records to their partition's new leader, and retries for a few seconds. If
+     * that fails, their locks expire.
+     */
     void returnUnsent(UnsentRecords unsent) {
         if (host.metadata().image().cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
             return;
@@ -238,7 +245,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                                                                 unsent))));
     }
 
-    /** An error that only says that the other node's metadata lags, or that it is slow, passes. */
+    /**
+     * Makes one call to the partition's leader. An unknown partition, which may only mean that the
+     * other node's metadata lags, and a timeout both become the retriable NOT_READY.
+     */
     private <T> CompletableFuture<T> atLeader(
             String topic, int partition, Function<ShareNode, CompletableFuture<T>> call) {
         return router.once(
@@ -267,7 +277,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         return atLeaders(starts, (node, led) -> node.describe(groupId, led));
     }
 
-    /** The same for {@link ShareNode#endBackoffs}. */
+    /** Calls {@link ShareNode#endBackoffs} at each partition's leader. */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return atLeaders(starts, (node, led) -> node.endBackoffs(groupId, led));
@@ -329,7 +339,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
         return byLeader;
     }
 
-    /** This node if there is none, so that its routing gives the error. */
+    /**
+     * The partition's leader. Without one it returns this node, whose local routing then produces
+     * the error.
+     */
     private int leaderOf(TopicIdPartition id) {
         return host.metadata()
                 .image()

@@ -39,16 +39,22 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One member's fetches from this node. It asks the group's coordinator once about each partition
- * that it adds: offsets change only while a group is empty, so that is how a leader learns of it.
- * Any thread; never blocks.
+ * One member's share session on this node: its partitions, its session epoch, and its fetches in
+ * progress.
+ *
+ * <p>The session asks the group's coordinator for the state epoch of each partition that it adds,
+ * and caches the share partition. A group's offsets change only while it is empty, so that lookup
+ * is how a leader learns of a reset. Thread-safe; never blocks.
  */
 public final class ShareSession {
 
     /** The heap for each of its partitions. */
     private static final int PARTITION_BYTES = 192;
 
-    /** Keeps a client that repeats its fetch at once from flooding the coordinator. */
+    /**
+     * How long the error of a failed lookup is delayed, so that a client that retries at once
+     * cannot flood the coordinator.
+     */
     private static final Duration FAILURE_DELAY = Duration.ofMillis(200);
 
     /**
@@ -56,7 +62,7 @@ public final class ShareSession {
      */
     private static final Duration IDLE_DISCONNECT = Duration.ofMinutes(4);
 
-    /** Stands for the share partition until the next fetch looks it up. */
+    /** A placeholder for a share partition that the next fetch must look up. */
     private static final CompletableFuture<LedShare> UNKNOWN = new CompletableFuture<>();
 
     private final ShareHost host;
@@ -70,14 +76,14 @@ public final class ShareSession {
     private final UnacknowledgedRecords unacknowledged = new UnacknowledgedRecords();
 
     /** The fetches in progress. */
-    private final Queue<Wait> waits = new ConcurrentLinkedQueue<>();
+    private final Queue<PendingFetch> pendingFetches = new ConcurrentLinkedQueue<>();
 
     // Guarded by this.
     private final Map<TopicIdPartition, CompletableFuture<LedShare>> partitions =
             new LinkedHashMap<>();
     private int nextEpoch = 1;
 
-    /** That of its last fetch; null for a gRPC member, and after a disconnect. */
+    /** The connection of the last fetch; null for a gRPC member, and after a disconnect. */
     private @Nullable Object connection;
 
     private volatile long usedNanos;
@@ -88,7 +94,7 @@ public final class ShareSession {
     private record Lookup(
             PartitionLeader leader, long highWatermark, CompletableFuture<LedShare> share) {}
 
-    private record Wait(CompletableFuture<?> result) {}
+    private record PendingFetch(CompletableFuture<?> result) {}
 
     ShareSession(
             ShareHost host,
@@ -120,12 +126,14 @@ public final class ShareSession {
         return reservation;
     }
 
-    /** Who opened it; empty if that is not known. */
+    /** The principal that opened the session; empty if unknown. */
     String principal() {
         return principal;
     }
 
-    /** Whether this is the epoch of the member's next request. If so, the one after it is. */
+    /**
+     * Returns whether this is the expected session epoch, and if so, increments the expected one.
+     */
     public synchronized boolean advanceEpoch(int epoch) {
         if (epoch != nextEpoch) {
             return false;
@@ -158,9 +166,10 @@ public final class ShareSession {
     }
 
     /**
-     * For a client that acknowledges a record only to the node that sent it, and finishes one poll
-     * before the next. With key order, it gets the records again that it holds since an earlier
-     * leader, and those whose acknowledgements it has dropped.
+     * Enables redelivery to the lock holder, for a client that acknowledges a record only to the
+     * node that sent it, and finishes one poll before the next. With key order, the member then
+     * receives again the records that it holds from an earlier leader, and those whose
+     * acknowledgements it has dropped.
      */
     public void repeatInheritedRecords() {
         repeatsInherited = true;
@@ -200,7 +209,8 @@ public final class ShareSession {
     }
 
     /**
-     * Changes the partitions of a client that sends only the differences, and returns them all.
+     * Applies an incremental fetch's added and removed partitions, and returns all partitions of
+     * the session.
      *
      * @throws RejectedException SHARE_SESSION_LIMIT_REACHED
      */
@@ -291,13 +301,13 @@ public final class ShareSession {
     }
 
     private <T> CompletableFuture<T> tracked(CompletableFuture<T> wait) {
-        Wait entry = new Wait(wait);
-        waits.add(entry);
+        PendingFetch entry = new PendingFetch(wait);
+        pendingFetches.add(entry);
         var unused =
                 wait.whenComplete(
                         (done, failure) -> {
                             usedNanos = host.clock().nanoTime();
-                            waits.remove(entry);
+                            pendingFetches.remove(entry);
                         });
         if (ended) {
             wait.completeExceptionally(closed());
@@ -405,7 +415,10 @@ public final class ShareSession {
                                 });
     }
 
-    /** A failed lookup is kept until a fetch has reported it. */
+    /**
+     * Resets the partitions whose error a fetch has reported, so that the next fetch looks them up
+     * again.
+     */
     private synchronized void forgetFailed(List<ShareRead> reads) {
         for (ShareRead read : reads) {
             if (read.failure() != null) {
@@ -415,7 +428,7 @@ public final class ShareSession {
     }
 
     boolean isIdleFor(Duration time) {
-        return waits.isEmpty() && host.clock().nanoTime() - usedNanos >= time.toNanos();
+        return pendingFetches.isEmpty() && host.clock().nanoTime() - usedNanos >= time.toNanos();
     }
 
     /** Ends its fetches and releases all that the member holds, unless it has been replaced. */
@@ -430,7 +443,7 @@ public final class ShareSession {
             local.memory().add(-(long) PARTITION_BYTES * partitions.size());
             partitions.clear();
         }
-        waits.forEach(wait -> wait.result().completeExceptionally(closed()));
+        pendingFetches.forEach(wait -> wait.result().completeExceptionally(closed()));
     }
 
     private static RejectedException closed() {

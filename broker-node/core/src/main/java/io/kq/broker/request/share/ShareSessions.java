@@ -17,12 +17,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The share sessions of this node: at most one for each member. Any thread. */
+/**
+ * The share sessions of this node, at most one for each member. A member id belongs to the
+ * principal of its inherited locks or else of its session, and other principals are denied.
+ * Thread-safe.
+ */
 final class ShareSessions {
 
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
-    /** Ordered, because clients choose the hash codes. */
+    /** Comparable, so that hash maps stay fast even if clients choose ids that collide. */
     record Key(String groupId, String memberId) implements Comparable<Key> {
 
         @Override
@@ -65,7 +69,7 @@ final class ShareSessions {
     /**
      * The member's session.
      *
-     * @param principal empty: the node itself
+     * @param principal the caller's principal; empty for the node itself
      * @throws RejectedException PERMISSION_DENIED if another principal opened it
      */
     synchronized Optional<ShareSession> find(Key key, String principal) {
@@ -92,7 +96,10 @@ final class ShareSessions {
         return !owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal);
     }
 
-    /** For a request of the member itself. */
+    /**
+     * Returns or opens the session for a request of the member itself, which shows that it is not
+     * closing.
+     */
     synchronized ShareSession findOrOpen(Key key, String principal) {
         ShareSession session = findOrPut(key, principal);
         closing.remove(key);

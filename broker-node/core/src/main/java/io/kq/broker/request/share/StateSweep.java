@@ -20,12 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One pass over the stored states that this node leads. It deletes those of deleted topics, groups
- * and offsets, and has dead letters resumed that a leader change interrupted.
+ * One pass over the stored share partition states in the state topic partitions that this node
+ * leads. It deletes the states of deleted topics, groups and offsets. It also describes the share
+ * partitions that have archiving records, which makes their leaders resume the dead letters that a
+ * leader change interrupted.
  */
 record StateSweep(ShareHost host, LocalShares local) {
 
-    /** A part that fails is repeated by the next pass. */
+    /** Runs the pass. A step that fails is skipped, and the next pass repeats it. */
     CompletableFuture<Void> run() {
         int partitionCount =
                 host.metadata()

@@ -37,7 +37,10 @@ final class StateTopic {
         this.host = host;
     }
 
-    /** What the operator has not set is left to the cluster's defaults. */
+    /**
+     * The request that creates the topic. Replication settings that the operator has not set are
+     * left to the cluster's defaults.
+     */
     CreateTopic creation(StateCommand first) {
         Settings settings = host.settings().get();
         int brokers = Math.max(1, host.metadata().image().replicaHosts().size());
@@ -66,7 +69,10 @@ final class StateTopic {
                 true);
     }
 
-    /** A cluster from before 0.4.0 keeps the defaults of these settings. */
+    /**
+     * Whether the setting is used: if the operator has set it, or if the cluster is from before
+     * 0.4.0 and so keeps the setting's default.
+     */
     private boolean applies(ConfigKey<?> key, Settings settings) {
         Settings.Setting setting = settings.all().get(key);
         return (setting != null && setting.origin() != Settings.Origin.DEFAULT)
@@ -74,8 +80,9 @@ final class StateTopic {
     }
 
     /**
-     * Completes when the state topic is durable enough for the command. Its followers sync by its
-     * config alone, so the first queue on a synced topic changes that for all queues.
+     * Completes when the state topic is durable enough for the command. Followers fsync only if the
+     * topic's config says so. So the first queue on a topic with {@code flush=fsync} sets that
+     * config on the state topic, for all queues.
      */
     CompletableFuture<?> prepare(TopicImage stateTopic, StateCommand command) {
         return FSYNC.equals(stateTopic.configs().get(FLUSH)) || !needsSync(command)
@@ -83,7 +90,10 @@ final class StateTopic {
                 : requestSync();
     }
 
-    /** A controller of version 0.3.0 rejects the config. */
+    /**
+     * Whether the command writes state for a topic that syncs each write. False before the upgrade
+     * to 0.4.0, because a controller of 0.3.0 rejects the config.
+     */
     private boolean needsSync(StateCommand command) {
         MetadataImage image = host.metadata().image();
         return (command.kind() == StateCommand.Kind.CLAIM

@@ -40,7 +40,7 @@ final class UnacknowledgedRecords {
     /** The first response whose poll may still be running. */
     private long firstUnfinished;
 
-    /** The records of one response. */
+    /** Notes the records of one response. */
     synchronized void onSent(List<ShareRead> reads, long nowNanos) {
         Response response = new Response(++lastSent, lastAcknowledged, nowNanos);
         for (ShareRead read : reads) {
@@ -53,7 +53,10 @@ final class UnacknowledgedRecords {
         }
     }
 
-    /** Before the fetch of the same request. A renewal or a rejected attempt counts too. */
+    /**
+     * Notes acknowledgements, and must be called before the fetch of the same request. Renewals and
+     * acknowledgements that fail count too.
+     */
     synchronized void onAcknowledging(TopicIdPartition id, List<Acknowledgement> all) {
         NavigableMap<Long, Response> sent = byOffset.get(id);
         for (Acknowledgement one : all) {

@@ -35,7 +35,7 @@ class PreloadTest {
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 0"})
-    void theCoordinatorsStateEpochStillDecides(
+    void aPreloadStillFollowsTheCoordinatorsStateEpoch(
             long stateEpoch, long expectedOffset, @TempDir Path directory) {
         HandMadeMetadata metadata = new HandMadeMetadata();
         metadata.broker(1, 2001, 1);

@@ -74,7 +74,7 @@ class ScheduledRecordsTest {
     }
 
     @Test
-    void theyAreNoBacklogAndAgeFromTheirDeliveryTime() {
+    void scheduledRecordsAreNotBacklogAndAgeFromTheirDeliveryTime() {
         produce(10_000, now + HOUR);
         eventually("all are read", () -> report().backlog().deferred().scheduled() == 10_000);
         assertThat(report().backlog().backlog()).isZero();

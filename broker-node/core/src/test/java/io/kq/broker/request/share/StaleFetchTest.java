@@ -50,7 +50,7 @@ class StaleFetchTest {
     }
 
     @Test
-    void itGetsNewRecordsOnlyByFetchingAgain() {
+    void aStaleFetchGetsNewRecordsOnlyByFetchingAgain() {
         // The first attempt loads the share partition.
         eventually("an empty response", () -> fetchUntilARecordArrives() == 0);
         assertThat(fetch("a", Duration.ofHours(1)).join()).isOne();
