@@ -8,12 +8,12 @@ import io.kq.runtime.heap.RequestHeap;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A scan's batches on the heap, which stays reserved until this is closed. */
+/** A heap copy of the batches of a log scan. Its memory stays reserved until it is closed. */
 record BatchCopy(ByteBuffer bytes, HeapBudget.Reservation memory) implements AutoCloseable {
     private static final HeapBudget BUDGET = HeapBudget.within(RequestHeap.PROCESS);
 
     /**
-     * Blocks.
+     * Copies the scan's batches. Blocks on the disk.
      *
      * @throws RejectedException OVERLOADED
      */

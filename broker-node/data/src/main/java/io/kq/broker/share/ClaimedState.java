@@ -17,9 +17,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * A share partition's whole stored state, between its claim and its first delivery.
+ * The complete stored state of a share partition while it is being loaded: after the leader has
+ * claimed it, and before the first delivery. Each step returns a new instance.
  *
- * @param owner at its last write
+ * @param owner the owner, with the sequence number of its last write
  */
 record ClaimedState(
         ShareStates states,
@@ -31,7 +32,8 @@ record ClaimedState(
     private static final int PAGES_PER_WRITE = 512;
 
     /**
-     * Reads pages until it has as many records as the snapshot names. {@code parser} parses them.
+     * Reads pages of parked records until they hold as many records as the snapshot counts. The
+     * pages are parsed on {@code parser}.
      */
     CompletableFuture<ClaimedState> withPages(Executor parser) {
         if (recordCount(pages) == snapshot.parked()) {
@@ -54,8 +56,9 @@ record ClaimedState(
     }
 
     /**
-     * Stores it without the records from this offset on. The end offset changes with the last
-     * write, so that the next owner finishes an interrupted truncation.
+     * Removes the records from this offset on, and stores the result. That can take several writes.
+     * Only the last one lowers the end offset, so that the next owner finishes an interrupted
+     * truncation.
      */
     CompletableFuture<ClaimedState> truncatedTo(long offset) {
         if (offset >= snapshot.endOffset()) {

@@ -17,10 +17,13 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one batch with a dead letter for each of the first offsets of some ranges. One thread. */
+/**
+ * Builds one batch of dead letters for the given ranges, in offset order, until the batch is full.
+ * Used by one thread.
+ */
 final class DeadLetterBatch {
 
-    /** Unless its only record is larger. */
+    /** The size limit of a batch. A batch with a single record may exceed it. */
     private static final int BYTES_MAX = 256 << 10;
 
     private static final long COPY_BYTES_MAX =
@@ -49,7 +52,9 @@ final class DeadLetterBatch {
         return !full && offset < range.end();
     }
 
-    /** Of the next dead letter. All before it are in the batch. */
+    /**
+     * The source offset of the next dead letter. The records before it are already in the batch.
+     */
     long offset() {
         return offset;
     }
@@ -137,7 +142,9 @@ final class DeadLetterBatch {
         return builder.build(codec);
     }
 
-    /** For a topic whose limit the {@link #build usual} batch exceeds. */
+    /**
+     * Builds the batch with zstd, for when the result of {@link #build} exceeds the topic's limit.
+     */
     ByteBuffer buildCompressed() {
         return builder.build(CompressionCodec.ZSTD);
     }

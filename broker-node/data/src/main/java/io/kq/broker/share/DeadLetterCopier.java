@@ -24,7 +24,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the records that a group gave up on, and writes their dead letters. */
+/**
+ * Writes the dead letters of one share partition. If the group's config asks for copies, it first
+ * reads the original records from the log. The work runs on {@code thread}, because reads block.
+ */
 record DeadLetterCopier(
         ShareKey key,
         PartitionLeader leader,
@@ -66,7 +69,7 @@ record DeadLetterCopier(
                         environment.clock().epochMillis());
         boolean copies = target.copyRecord() && mayCopy(target);
         if (copies) {
-            copyWhatIsAtHand(batch);
+            copyAvailableRecords(batch);
         } else {
             batch.addWithoutCopiesBefore(Long.MAX_VALUE);
         }
@@ -80,7 +83,10 @@ record DeadLetterCopier(
         return written.thenApply(done -> end);
     }
 
-    /** The group may have gained this topic after its dead-letter topic was set. */
+    /**
+     * Whether the user who set the dead-letter topic may read the source topic. It is checked for
+     * each batch, because the group may have subscribed to the topic after that config was set.
+     */
     private boolean mayCopy(ShareGroupConfig.DeadLetters target) {
         AclClient author = target.setBy().orElse(null);
         if (author == null || group.mayRead(author, leader.partition().topic())) {
@@ -128,9 +134,10 @@ record DeadLetterCopier(
     }
 
     /**
-     * Stops before a record that is being downloaded, so that the cache need not have all at once.
+     * Copies records until the batch is full or the next record must be downloaded from remote
+     * storage. Stopping there means that the cache never has to hold all of them at once.
      */
-    private void copyWhatIsAtHand(DeadLetterBatch batch) {
+    private void copyAvailableRecords(DeadLetterBatch batch) {
         long firstOffset = batch.offset();
         try {
             while (batch.hasRoom()) {
@@ -170,7 +177,7 @@ record DeadLetterCopier(
     private BatchCopy read(long offset) {
         LeaderLog log = leader.reads();
         if (log.isRemote(offset)) {
-            // Unlike a scan, this throws a miss that can be waited for.
+            // Unlike a scan, a read throws RemoteMissException, which DownloadWait can wait on.
             log.read(offset, log.committedWatermarks(), Isolation.READ_UNCOMMITTED, 1).close();
         }
         try (BatchScan scan =

@@ -10,16 +10,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the dead letters of one share partition written, one batch at a time, until none is left.
- * After a failure it tries single records in turn, so that one that cannot be written holds up no
- * other. Any thread.
+ * Drives the {@link DeadLetterWriter} of one share partition, one batch at a time, until no record
+ * is archiving. After a failure it tries one record at a time, so that a record that cannot be
+ * written does not block the others. Thread-safe: at most one attempt runs at a time.
  */
 final class DeadLetterLoop {
 
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int RECORDS_MAX = 1000;
 
-    /** A leader change or the topic's creation fails fewer attempts than this. */
+    /**
+     * The failures after which health reports a problem. A leader change or the creation of the
+     * topic causes fewer.
+     */
     private static final int FAILURES_REPORTED = 4;
 
     private final SharePartition partition;
@@ -29,11 +32,14 @@ final class DeadLetterLoop {
 
     // Used by one attempt at a time.
     private long nextOffset;
-    private boolean single;
+    private boolean oneAtATime;
     private int failureCount;
     private long failedOffset;
 
-    /** Where it returns to the records that it has passed over, even if new ones keep coming. */
+    /**
+     * The offset at which the loop starts over to retry skipped records, even if new ones keep
+     * arriving.
+     */
     private long wrapOffset = Long.MAX_VALUE;
 
     private volatile @Nullable String problem;
@@ -44,7 +50,9 @@ final class DeadLetterLoop {
         this.timers = timers;
     }
 
-    /** Not under the share partition's lock. */
+    /**
+     * Starts the loop unless it is running. The caller must not hold the share partition's lock.
+     */
     void start() {
         if (running.compareAndSet(false, true)) {
             timers.submit(this::attempt);
@@ -61,7 +69,7 @@ final class DeadLetterLoop {
             nextOffset = 0;
             wrapOffset = Long.MAX_VALUE;
         }
-        int countMax = single ? 1 : RECORDS_MAX;
+        int countMax = oneAtATime ? 1 : RECORDS_MAX;
         List<Range> later = partition.archiving(nextOffset, countMax);
         List<Range> records = later.isEmpty() ? partition.archiving(0, countMax) : later;
         if (records.isEmpty()) {
@@ -95,23 +103,23 @@ final class DeadLetterLoop {
         if (records.get(0).start() <= failedOffset && failedOffset < end) {
             recovered();
         }
-        single = false;
+        oneAtATime = false;
         nextOffset = end;
         timers.submit(this::attempt);
     }
 
     private void recovered() {
-        single = false;
+        oneAtATime = false;
         failureCount = 0;
         problem = null;
     }
 
     private void onFailed(long offset, RejectedException reason) {
-        if (single) {
+        if (oneAtATime) {
             wrapOffset = Math.min(wrapOffset, partition.status().endOffset());
         }
-        nextOffset = single ? offset + 1 : offset;
-        single = true;
+        nextOffset = oneAtATime ? offset + 1 : offset;
+        oneAtATime = true;
         failedOffset = offset;
         if (++failureCount >= FAILURES_REPORTED) {
             problem = reason.getMessage();

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 public interface DeadLetterWriter {
 
     /**
-     * Makes one attempt at the first of the records, at least one.
+     * Makes one attempt to write dead letters for a non-empty prefix of the records.
      *
      * @return the offset below which all of them are committed to the dead-letter topic
      */

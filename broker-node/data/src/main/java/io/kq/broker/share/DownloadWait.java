@@ -9,10 +9,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Repeats a step until the remote part of the log that it needs is downloaded, which a lookup by
- * time or by leader epoch may require.
+ * Retries a step that fails because it needs a part of the log that is only in remote storage, as a
+ * lookup by timestamp or leader epoch can. Each retry waits for the download.
  *
- * @param disk runs the repetitions, which may block
+ * @param disk runs the retries, which may block
  */
 record DownloadWait(ShareEnvironment environment, Executor disk, long deadlineNanos) {
 
@@ -29,7 +29,7 @@ record DownloadWait(ShareEnvironment environment, Executor disk, long deadlineNa
                                 "The log is being downloaded from remote storage."));
             }
             CompletableFuture<Void> ready = miss.ready();
-            // A store that hangs would not end the wait.
+            // Without this timer, an object store that hangs would never end the wait.
             environment.timers().schedule(Duration.ofNanos(leftNanos), () -> ready.complete(null));
             return ready.thenComposeAsync(unused -> run(step), disk);
         }

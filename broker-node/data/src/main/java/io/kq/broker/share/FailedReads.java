@@ -7,7 +7,10 @@ import io.kq.protocol.RejectedException;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Decides which records a fetch's failed or slow read sets aside. Used by one read at a time. */
+/**
+ * Decides which offsets to mark as unreadable after a fetch's read has failed or is slow, so that
+ * the records after them can still be delivered. Used by one read at a time.
+ */
 final class FailedReads {
 
     /** How long a download may hold up the records after it. */
@@ -35,24 +38,29 @@ final class FailedReads {
         pendingSinceNanos = OptionalLong.empty();
     }
 
-    /** The read has found its records being downloaded. Returns whether they are set aside. */
+    /**
+     * Handles a read whose records are still being downloaded. Returns whether they were marked as
+     * unreadable.
+     */
     boolean onPending(long offset) {
         long nowNanos = environment.clock().nanoTime();
         if (pendingSinceNanos.isEmpty()) {
             pendingSinceNanos = OptionalLong.of(nowNanos);
             environment.timers().schedule(DOWNLOAD_WAIT, wake);
         }
-        // A slow store is no reason to pass a backlog that was never delivered.
+        // A slow object store is no reason to skip records that were never delivered.
         if (nowNanos - pendingSinceNanos.getAsLong() < DOWNLOAD_WAIT.toNanos()
                 || offset >= partition.status().endOffset()) {
             return false;
         }
         pendingSinceNanos = OptionalLong.empty();
-        return setAside(
+        return markUnreadable(
                 offset, log.localStartOffset(), "The object store responds slowly or not at all.");
     }
 
-    /** Returns whether the records are set aside, so that the fetch need not fail. */
+    /**
+     * Returns whether the records were marked as unreadable, in which case the fetch need not fail.
+     */
     boolean onFailed(long offset, long readableEnd, RejectedException error) {
         pendingSinceNanos = OptionalLong.empty();
         boolean remote = log.isRemote(offset);
@@ -61,10 +69,11 @@ final class FailedReads {
             return false;
         }
         long end = remote ? log.localStartOffset() : offset + DAMAGED_OFFSETS;
-        return setAside(offset, Math.min(end, readableEnd), String.valueOf(error.getMessage()));
+        return markUnreadable(
+                offset, Math.min(end, readableEnd), String.valueOf(error.getMessage()));
     }
 
-    private boolean setAside(long offset, long end, String reason) {
+    private boolean markUnreadable(long offset, long end, String reason) {
         return partition.onUnreadable(
                 new Unreadable.Span(offset, Math.max(offset + 1, end)), reason);
     }

@@ -18,7 +18,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that follow from a share group's current configs. Any thread. */
+/**
+ * Derives the delivery rules of a share group from its configs and the cluster metadata. Each call
+ * sees their current values. Thread-safe.
+ */
 public final class GroupRules {
 
     private final Supplier<ShareGroupConfig> current;
@@ -26,9 +29,10 @@ public final class GroupRules {
     private final Supplier<MetadataImage> metadata;
     private final Supplier<TopicSettings> topics;
     private final LongSupplier holdMillis;
-    private volatile @Nullable Placement placement;
+    private volatile @Nullable TopicRules topicRules;
 
-    private record Placement(
+    /** The values derived for one topic, cached together with the inputs that they depend on. */
+    private record TopicRules(
             long metadataIndex,
             UUID topicId,
             Fairness fairness,
@@ -88,7 +92,7 @@ public final class GroupRules {
                 config.renewEnabled(),
                 config.deadLetters().isPresent(),
                 backoff,
-                config.fairDelivery() && isUpgraded() ? placement(topicId).fairness() : null,
+                config.fairDelivery() && isUpgraded() ? topicRules(topicId).fairness() : null,
                 isUpgraded(),
                 deferral(config, topicId));
     }
@@ -109,7 +113,7 @@ public final class GroupRules {
         return config().deliveryDelayMillis() != Deferral.NO_DELAYS;
     }
 
-    /** Whether it will deliver the records that a partition had before its first fetch. */
+    /** Whether the group also delivers records that were appended before its first fetch. */
     boolean readsEarlierRecords() {
         return config().offsetReset().kind() != OffsetReset.Kind.LATEST;
     }
@@ -128,23 +132,23 @@ public final class GroupRules {
     }
 
     JobLifetime lifetime(UUID topicId) {
-        return placement(topicId).lifetime();
+        return topicRules(topicId).lifetime();
     }
 
     MetadataImage image() {
         return metadata.get();
     }
 
-    private Placement placement(UUID topicId) {
+    private TopicRules topicRules(UUID topicId) {
         long hold = holdMillis.getAsLong();
         TopicSettings defaults = topics.get();
         MetadataImage image = metadata.get();
-        Placement known = placement;
-        if (known == null
-                || known.metadataIndex() != image.index()
-                || known.holdMillis() != hold
-                || !known.defaults().equals(defaults)
-                || !known.topicId().equals(topicId)) {
+        TopicRules cached = topicRules;
+        if (cached == null
+                || cached.metadataIndex() != image.index()
+                || cached.holdMillis() != hold
+                || !cached.defaults().equals(defaults)
+                || !cached.topicId().equals(topicId)) {
             Optional<TopicImage> topic = image.topic(topicId);
             JobLifetime lifetime =
                     topic.map(
@@ -157,11 +161,11 @@ public final class GroupRules {
                                                             : HoldPolicy.OFF))
                             .orElse(JobLifetime.UNLIMITED);
             boolean spread = image.replicaHosts().size() > 1;
-            known =
-                    new Placement(
+            cached =
+                    new TopicRules(
                             image.index(), topicId, new Fairness(spread), defaults, hold, lifetime);
-            placement = known;
+            topicRules = cached;
         }
-        return known;
+        return cached;
     }
 }

@@ -19,8 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Ends the locks from an earlier owner that their members will never acknowledge, and counts those
- * that a change of the owner may have left behind. Any thread.
+ * Handles the record locks that a share partition inherits from its previous owner. Locks are
+ * stored only with key order, where a lock that is never acknowledged blocks its key until it
+ * expires.
+ *
+ * <p>This class drops the locks of records that were never sent, redelivers the records that a
+ * member cannot acknowledge to this leader, and counts for health the locks that the change of
+ * owner may have stranded. Thread-safe.
  */
 public final class InheritedLocks {
 
@@ -33,7 +38,10 @@ public final class InheritedLocks {
      */
     private static final long FAILOVER_MILLIS = 30_000;
 
-    /** Short jobs are acknowledged or repeated sooner. */
+    /**
+     * How long a lock is held before health counts it. Short jobs are acknowledged or redelivered
+     * sooner.
+     */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(10);
 
     /** Kafka's default {@code max.poll.interval.ms}: by then its consumers have seen the change. */
@@ -100,9 +108,10 @@ public final class InheritedLocks {
     }
 
     /**
-     * A fetch that began before the end of the handover fails at that end. Kafka's consumer may
-     * have sent that fetch while it was waiting for the earlier leader, and cannot acknowledge
-     * records that share a poll with that leader's response. It fetches again once it is idle.
+     * Completes at once, unless the fetch began during the handover: then it fails with NOT_READY
+     * when the handover ends. Kafka's consumer may have sent such a fetch while it was waiting for
+     * the previous leader, and it cannot acknowledge records that share a poll with that leader's
+     * response. It fetches again once it is idle.
      */
     public CompletableFuture<Void> admit(long fetchNanos) {
         if (!hasPredecessor || fetchNanos - startNanos >= MILLISECONDS.toNanos(HANDOVER_MILLIS)) {
@@ -122,7 +131,10 @@ public final class InheritedLocks {
         }
     }
 
-    /** Ignores them if an owner in between may have delivered the records. */
+    /**
+     * Drops the locks of records that the previous owner never sent. A report from another leader
+     * epoch is ignored, because an owner in between may have delivered the records.
+     */
     public void drop(UnsentRecords unsent) {
         if (unsent.leaderEpoch() == previousEpoch) {
             partition.dropInheritedLocks(unsent.memberId(), unsent.ranges());
@@ -130,8 +142,9 @@ public final class InheritedLocks {
     }
 
     /**
-     * Kafka's Java consumer was sent these records before it had acknowledged any to this owner. It
-     * may take them for the earlier leader's, and drop their acknowledgements.
+     * Notes records that were sent to Kafka's Java consumer before it had acknowledged any to this
+     * owner. The consumer may attribute them to the previous leader, and drop their
+     * acknowledgements.
      */
     public void onFirstDelivery(String memberId, List<AcquiredRange> records) {
         long nowNanos = clock.nanoTime();
@@ -142,7 +155,10 @@ public final class InheritedLocks {
         }
     }
 
-    /** How many inherited records, and how many of the first deliveries, are held for long. */
+    /**
+     * Counts the inherited locks and first deliveries that have been held for {@link
+     * #REPORTED_AFTER} or longer.
+     */
     long lastingCount() {
         long beforeNanos = clock.nanoTime() - REPORTED_AFTER.toNanos();
         long count = startNanos - beforeNanos > 0 ? 0 : partition.inheritedCount();

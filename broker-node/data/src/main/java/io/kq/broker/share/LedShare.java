@@ -29,12 +29,21 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A share partition with the log that it delivers. Any thread. */
+/**
+ * Connects a {@link SharePartition} to the log of the partition that this node leads. The share
+ * partition chooses the offset to read and the records to acquire. This class reads the batches,
+ * forwards the log's wake-ups, and reports the backlog and health.
+ *
+ * <p>Thread-safe. The share partition admits one acquiring read at a time.
+ */
 public final class LedShare implements PartitionWatcher {
 
     private static final int READ_BYTES_MIN = 32 << 10;
 
-    /** The records that are due, or next for their keys, lie apart. */
+    /**
+     * The minimum read with delays or key order, where the deliverable records are scattered over
+     * the log.
+     */
     private static final int SCATTERED_READ_BYTES_MIN = 256 << 10;
 
     private static final int FIRST_READ_BYTES = 1 << 20;
@@ -49,23 +58,28 @@ public final class LedShare implements PartitionWatcher {
     private final ScheduleWatch schedule;
 
     /** Counts the responses of all share partitions of the node. */
-    private final AtomicLong turns;
+    private final AtomicLong responseCounter;
 
     private volatile long lastTurn;
 
     /**
-     * Of the last read, so that the next one is not much larger than needed; 0 before the first.
+     * The average in the last read that acquired records, or 0 before the first. It keeps the next
+     * read from being much larger than needed.
      */
     private volatile long bytesPerOffset;
 
     /** Counts the log's wake-ups, one of which follows each download from remote storage. */
     private final AtomicLong wakeCount = new AtomicLong();
 
-    /** The count before the last read, if that found its records being downloaded; else -1. */
+    /**
+     * The value of {@link #wakeCount} before the last read, if that read found its records still
+     * being downloaded; otherwise -1.
+     */
     private volatile long downloadWakeCount = -1;
 
     /**
-     * How many more deliveries leave the event loop, because a recent one had to be decompressed.
+     * How many more deliveries are read off the event loop, because a recent one needed
+     * decompression.
      */
     private final AtomicInteger backgroundReads = new AtomicInteger();
 
@@ -74,14 +88,14 @@ public final class LedShare implements PartitionWatcher {
             SharePartition partition,
             PartitionLeader leader,
             GroupRules group,
-            AtomicLong turns,
+            AtomicLong responseCounter,
             ShareEnvironment environment,
             Previews log) {
         this.key = claim.key();
         this.partition = partition;
         this.leader = leader;
         this.group = group;
-        this.turns = turns;
+        this.responseCounter = responseCounter;
         this.failedReads =
                 new FailedReads(partition, leader.reads(), environment, this::onAdvanced);
         this.inheritedLocks = new InheritedLocks(partition, claim, group.image(), environment);
@@ -115,7 +129,10 @@ public final class LedShare implements PartitionWatcher {
         return partition;
     }
 
-    /** The number of the last response that began with its records; 0: none. */
+    /**
+     * The sequence number of the last response that began with this partition's records, or 0 if
+     * none has.
+     */
     long lastTurn() {
         return lastTurn;
     }
@@ -124,7 +141,7 @@ public final class LedShare implements PartitionWatcher {
         return leader.reads().logEndOffset();
     }
 
-    /** Where a fetch would read now; -1: it has to wait. */
+    /** The offset at which a fetch would read now, or -1 if it has to wait. */
     long nextOffset(AcquireRequest request) {
         return partition.nextOffset(request, readableEnd(group.isolation()));
     }
@@ -135,7 +152,10 @@ public final class LedShare implements PartitionWatcher {
         return marks.end(isolation);
     }
 
-    /** Whether reading again at once could give something. */
+    /**
+     * Whether an immediate read could return records: some are deliverable, and no download is
+     * pending.
+     */
     boolean isWorthRereading(AcquireRequest request) {
         return nextOffset(request) >= 0 && downloadWakeCount != wakeCount.get();
     }
@@ -147,7 +167,10 @@ public final class LedShare implements PartitionWatcher {
                         || !BatchScan.isInMemory(leader.readReplica(), offset, group.isolation()));
     }
 
-    /** About how much a fetch could get, up to {@code bytesMax}. May block as {@link #acquire}. */
+    /**
+     * Estimates the bytes that a fetch could get, up to {@code bytesMax}. Reads the disk only if
+     * {@code mayBlock} is set.
+     */
     int availableBytes(AcquireRequest request, int bytesMax, boolean mayBlock) {
         long offset = nextOffset(request);
         if (offset < 0) {
@@ -160,7 +183,7 @@ public final class LedShare implements PartitionWatcher {
     }
 
     /**
-     * Reads once and acquires from it. Null if that gave no records.
+     * Reads the log once and acquires records from the result. Returns null if none were acquired.
      *
      * @param first whether one batch may exceed {@code bytesMax} (KIP-74)
      * @throws RejectedException the log cannot be read
@@ -193,7 +216,7 @@ public final class LedShare implements PartitionWatcher {
                 return null;
             }
             if (first) {
-                lastTurn = turns.incrementAndGet();
+                lastTurn = responseCounter.incrementAndGet();
             }
             List<RecordBatchHeader> headers = scan.headers();
             long offsets =
@@ -223,7 +246,9 @@ public final class LedShare implements PartitionWatcher {
                         acquired.get(acquired.size() - 1).lastOffset());
     }
 
-    /** Null if the fetch should read again, elsewhere or on another thread. */
+    /**
+     * Returns null if the fetch should read again, at another offset or on a thread that may block.
+     */
     private @Nullable BatchScan scan(
             long offset, Isolation isolation, int bytesMax, boolean mayBlock) {
         ReadReplica replica = leader.readReplica();
@@ -359,7 +384,7 @@ public final class LedShare implements PartitionWatcher {
                         : "its leader's heap has no room for more.");
     }
 
-    /** Names no key, because whoever reads it need not be allowed to read the topic. */
+    /** Leaves out the record key, because the reader of this message may lack Read on the topic. */
     private String explainFullLookAhead(ShareStatus status) {
         String text =
                 leader.partition()

@@ -20,7 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 
-/** Previews from the leader's log, on the {@code disk} threads. */
+/**
+ * Decodes the keys, timestamps and delivery times of records from the leader's log. Asynchronous
+ * reads run on {@code disk}.
+ */
 record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) implements Previews {
 
     /** A read is sized for records of about this size. */
@@ -44,7 +47,7 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
     }
 
     /**
-     * Blocks.
+     * Reads a preview on the calling thread, which blocks.
      *
      * @throws RejectedException the log cannot be read now
      */

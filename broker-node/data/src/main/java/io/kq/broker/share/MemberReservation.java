@@ -9,31 +9,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * One broker's part in reserving one member. Kafka's consumer fetches from all leaders at once, so
- * without it a bad record of one broker could cause every strike of a good record of another.
+ * This broker's side of the protocol that reserves a member for a record's final trial: a delivery
+ * during which the member holds no other record. Kafka's consumer fetches from all leaders at once.
+ * Without a reservation, a poison record from one broker could cause every crash that is blamed on
+ * a good record from another.
  *
- * <p>The broker pauses the member, and asks the others to do the same. Once all have replied that
- * it holds nothing, it may deliver. Pauses expire by themselves. Any thread; the lock is the {@link
- * #workload}'s, which acquisitions hold too.
+ * <p>The broker pauses deliveries to the member, and asks the other brokers to do the same. Once
+ * all have replied that the member holds nothing, it may deliver the record. Pauses expire by
+ * themselves.
+ *
+ * <p>Thread-safe. The state is guarded by the monitor of {@link #workload}, which acquisitions hold
+ * too.
  */
 public final class MemberReservation implements Reservation {
 
     /** How often a fetch of a paused member must be tried again. */
     static final Duration RECHECK = Duration.ofMillis(25);
 
-    private static final long ASK_INTERVAL_MILLIS = 100;
+    private static final long REQUEST_INTERVAL_MILLIS = 100;
 
-    /** From the request on. */
+    /** How long the other brokers' agreement is valid, counted from when the request was sent. */
     private static final long GRANT_MILLIS = 750;
 
     /** Outlasts the grant and then the consumer's other fetches, which wait 500 ms by default. */
     private static final long PAUSE_MILLIS = 1_500;
 
     /**
-     * After this many requests it delivers anyway. A pool of threads with one job of hours, or an
-     * unreachable broker, must not stop the member's other work.
+     * After this many requests the broker delivers without a reservation. Neither a thread pool
+     * with one job that takes hours, nor an unreachable broker, may stop the member's other work.
      */
-    private static final int ASKS_MAX = 100;
+    private static final int REQUESTS_MAX = 100;
 
     private final int brokerId;
     private final Clock clock;
@@ -41,15 +46,15 @@ public final class MemberReservation implements Reservation {
     private final Supplier<CompletableFuture<Boolean>> otherBrokers;
     private final Workload workload = new Workload(this);
 
-    // This broker's attempt.
+    // This broker's own attempt to reserve the member.
     private long attempt;
-    private long ownUntilMillis;
+    private long reservingUntilMillis;
     private long grantedUntilMillis;
-    private long nextAskMillis;
-    private int askCount;
+    private long nextRequestMillis;
+    private int requestCount;
     private boolean used;
 
-    // Those of other brokers.
+    // The effects of other brokers' attempts.
     private long pausedUntilMillis;
     private long yieldsUntilMillis;
 
@@ -57,8 +62,8 @@ public final class MemberReservation implements Reservation {
     private boolean pausesAtNextFetch;
 
     /**
-     * {@code otherBrokers} calls {@link #reserveFor} at each, and tells whether all agreed. It is
-     * called under locks.
+     * {@code otherBrokers} calls {@link #reserveFor} on every other broker, and completes with
+     * whether all agreed. It is called while locks are held.
      */
     public MemberReservation(
             int brokerId, Clock clock, Supplier<CompletableFuture<Boolean>> otherBrokers) {
@@ -86,9 +91,9 @@ public final class MemberReservation implements Reservation {
 
     private boolean isReserving(long now) {
         if (used && !workload.holdsRecords()) {
-            ownUntilMillis = 0;
+            reservingUntilMillis = 0;
         }
-        return now < ownUntilMillis;
+        return now < reservingUntilMillis;
     }
 
     @Override
@@ -98,29 +103,31 @@ public final class MemberReservation implements Reservation {
             if (now < yieldsUntilMillis) {
                 return false;
             }
-            if (now >= ownUntilMillis) {
+            if (now >= reservingUntilMillis) {
                 endAttempt();
             }
             used = false;
-            ownUntilMillis = now + PAUSE_MILLIS;
-            if (now >= nextAskMillis) {
-                ask(now);
+            reservingUntilMillis = now + PAUSE_MILLIS;
+            if (now >= nextRequestMillis) {
+                requestReservation(now);
             }
-            return (now < grantedUntilMillis && !workload.holdsRecords()) || askCount > ASKS_MAX;
+            return (now < grantedUntilMillis && !workload.holdsRecords())
+                    || requestCount > REQUESTS_MAX;
         }
     }
 
-    private void ask(long now) {
-        long asked = attempt;
-        askCount++;
-        nextAskMillis = now + ASK_INTERVAL_MILLIS;
-        var unused = otherBrokers.get().thenAccept(agreed -> onReplies(agreed, asked, now));
+    private void requestReservation(long now) {
+        long requestAttempt = attempt;
+        requestCount++;
+        nextRequestMillis = now + REQUEST_INTERVAL_MILLIS;
+        var unused =
+                otherBrokers.get().thenAccept(agreed -> onReplies(agreed, requestAttempt, now));
     }
 
-    private void onReplies(boolean agreed, long asked, long askedMillis) {
+    private void onReplies(boolean agreed, long requestAttempt, long requestMillis) {
         synchronized (workload) {
-            if (agreed && asked == attempt) {
-                grantedUntilMillis = Math.max(grantedUntilMillis, askedMillis + GRANT_MILLIS);
+            if (agreed && requestAttempt == attempt) {
+                grantedUntilMillis = Math.max(grantedUntilMillis, requestMillis + GRANT_MILLIS);
             }
         }
     }
@@ -136,13 +143,13 @@ public final class MemberReservation implements Reservation {
     private void endAttempt() {
         attempt++;
         grantedUntilMillis = 0;
-        nextAskMillis = 0;
-        askCount = 0;
+        nextRequestMillis = 0;
+        requestCount = 0;
     }
 
     /**
-     * Pauses the member for another broker, and returns whether it holds nothing here. The lower id
-     * wins a conflict.
+     * Pauses the member at another broker's request, and returns whether it holds nothing here. If
+     * both brokers are reserving the member, the lower broker id wins.
      */
     public boolean reserveFor(int otherBrokerId) {
         synchronized (workload) {
@@ -151,7 +158,7 @@ public final class MemberReservation implements Reservation {
                 return false;
             }
             endAttempt();
-            ownUntilMillis = 0;
+            reservingUntilMillis = 0;
             pausedUntilMillis = now + PAUSE_MILLIS;
             yieldsUntilMillis = otherBrokerId < brokerId ? now + GRANT_MILLIS : yieldsUntilMillis;
             pausesAtNextFetch = workload.holdsRecords();

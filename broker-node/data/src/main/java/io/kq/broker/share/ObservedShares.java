@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * The last description of each share partition that this node leads. With it the metrics cover
- * queues without workers, which are not loaded, and have the age of the oldest job. Any thread;
- * never blocks.
+ * Caches the last description of each share partition that this node leads. The cache lets the
+ * metrics cover queues without workers, which are not loaded, and report the age of the oldest job.
+ * Thread-safe; never blocks.
  */
 public final class ObservedShares {
 
@@ -86,7 +86,10 @@ public final class ObservedShares {
         this.clock = clock;
     }
 
-    /** Takes effect after a read of the log. */
+    /**
+     * Records a description. It takes effect asynchronously, once the oldest record's timestamp has
+     * been read.
+     */
     public void observe(
             String groupId,
             PartitionLeader leader,

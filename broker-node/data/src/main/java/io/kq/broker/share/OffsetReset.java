@@ -6,7 +6,7 @@ import java.time.format.DateTimeParseException;
 /**
  * Where a share group starts in a partition for which it has no offset.
  *
- * @param age with {@code BY_DURATION}, of the oldest record to deliver; otherwise zero
+ * @param age for {@code BY_DURATION}, the age of the oldest record to deliver; otherwise zero
  */
 public record OffsetReset(Kind kind, Duration age) {
     private static final String BY_DURATION = "by_duration:";
@@ -19,7 +19,10 @@ public record OffsetReset(Kind kind, Duration age) {
         BY_DURATION
     }
 
-    /** Throws {@link IllegalArgumentException} with the end of a sentence. */
+    /**
+     * Parses the config's value. The message of an {@link IllegalArgumentException} is the end of a
+     * sentence about that value.
+     */
     public static OffsetReset parse(String text) {
         if (text.startsWith(BY_DURATION)) {
             return new OffsetReset(Kind.BY_DURATION, age(text.substring(BY_DURATION.length())));

@@ -7,12 +7,18 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the previews that one share partition wants, one at a time. Any thread. */
+/**
+ * Reads the previews that a share partition needs for delays and key order, and passes them to it.
+ * Thread-safe: at most one read runs at a time.
+ */
 final class PreviewLoop {
 
     private static final Duration RETRY = Duration.ofMillis(100);
 
-    /** A leader change or a moment without memory fails fewer attempts than this. */
+    /**
+     * The consecutive failures after which a problem is reported. A leader change or a brief lack
+     * of memory causes fewer.
+     */
     private static final int FAILURES_REPORTED = 50;
 
     private final SharePartition partition;
@@ -31,7 +37,10 @@ final class PreviewLoop {
         this.timers = timers;
     }
 
-    /** Not under the share partition's lock. */
+    /**
+     * Starts a read if one is needed and none is running. The caller must not hold the share
+     * partition's lock.
+     */
     void start() {
         Preview.Request wanted = running.get() ? null : partition.wantedPreview();
         if (wanted != null && log.has(wanted.offset()) && running.compareAndSet(false, true)) {
@@ -45,7 +54,7 @@ final class PreviewLoop {
     }
 
     private boolean onRead(Preview preview) {
-        // Or deleted records would pass for offsets that never had one, and not be counted.
+        // Trim first. Otherwise deleted records would look like gaps, and would not be counted.
         partition.trim(log.logStartOffset());
         partition.onPreview(preview);
         return preview.end() > preview.start();

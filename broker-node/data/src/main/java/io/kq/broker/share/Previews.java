@@ -11,6 +11,9 @@ public interface Previews {
     /** Whether the log has reached this offset. */
     boolean has(long offset);
 
-    /** Ends where it starts if the records are not there yet, as during a download. */
+    /**
+     * Reads a preview. Its end equals its start if the records are not available yet, as during a
+     * download.
+     */
     CompletableFuture<Preview> read(Preview.Request request);
 }

@@ -4,8 +4,8 @@ import io.kq.runtime.Clock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Milliseconds since the epoch that never go backwards: the wall clock at the start, and the
- * monotonic clock from there.
+ * A clock in epoch milliseconds that never goes backwards. It reads the wall clock once, and adds
+ * the elapsed monotonic time.
  */
 record QueueTime(Clock clock, long startMillis, long startNanos) {
     private static final long STEP_MILLIS = 250;
@@ -26,7 +26,7 @@ record QueueTime(Clock clock, long startMillis, long startNanos) {
         return startNanos + TimeUnit.MILLISECONDS.toNanos(dueMillis - startMillis);
     }
 
-    /** Whether it has parted from the wall clock, by which delivery times are given. */
+    /** Whether this clock has diverged from the wall clock, to which delivery times refer. */
     boolean hasClockStepped() {
         long before = millis();
         long wall = clock.epochMillis();

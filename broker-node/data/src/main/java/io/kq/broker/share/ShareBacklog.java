@@ -5,15 +5,15 @@ import io.kq.broker.partition.core.share.ShareStatus;
 import io.kq.broker.partition.core.share.ShareTotals;
 
 /**
- * How far a share group is in one partition.
+ * A share group's progress in one partition.
  *
  * @param startOffset every record before it is finished; -1 until the group has chosen it
  * @param endOffset the high watermark, without transaction markers at the end
  * @param backlog the offsets between them that are neither finished nor scheduled; -1 without a
  *     start offset
- * @param waiting for the end of their backoff
- * @param archiving waiting for their dead letters to be written
- * @param oldestOffset the first of the backlog; known only at the leader
+ * @param waiting the records that wait for the end of their backoff
+ * @param archiving the records that wait for their dead letters to be written
+ * @param oldestOffset the first offset of the backlog; known only at the leader
  */
 public record ShareBacklog(
         long startOffset,

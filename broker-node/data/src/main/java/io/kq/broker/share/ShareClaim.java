@@ -8,13 +8,14 @@ import io.kq.protocol.OffsetRanges;
 import java.util.List;
 
 /**
- * The result of a claim.
+ * The state that a leader has claimed and loaded, from which it starts a {@link SharePartition}.
  *
  * @param sentNanos when the claim was sent
  * @param grantedNanos when its response arrived; no earlier owner has renewed its lease since
- * @param snapshot as it is stored
+ * @param snapshot the snapshot as it is stored
  * @param inherited whether an earlier owner may still be delivering records
- * @param finished the offsets after the snapshot that its start names as finished
+ * @param finished the offsets beyond the snapshot's end that the coordinator lists as already
+ *     finished
  */
 public record ShareClaim(
         ShareKey key,

@@ -9,8 +9,8 @@ import io.kq.runtime.RandomSource;
 /**
  * What all share partitions of a node have in common.
  *
- * @param records counts their unfinished records
- * @param random for any thread
+ * @param records the node's budget of unfinished records
+ * @param random a source that any thread may use
  */
 public record ShareEnvironment(
         ShareStates states,

@@ -7,8 +7,8 @@ import java.util.Optional;
  * The configs in effect for one share group. Immutable.
  *
  * @param heartbeatIntervalMillis at most a third of the session timeout
- * @param recordLocksMax of one partition
- * @param deadLetters empty if the group archives the records that it gives up on
+ * @param recordLocksMax the limit on the unfinished records of one partition
+ * @param deadLetters empty if rejected and exhausted records are archived without a dead letter
  * @param deliveryDelayMillis -1: no record is delayed, whatever its headers say
  */
 public record ShareGroupConfig(
@@ -41,7 +41,7 @@ public record ShareGroupConfig(
     }
 
     /**
-     * Where the records go that a group gives up on.
+     * The dead-letter topic, which receives the records that the group will not deliver again.
      *
      * @param copyRecord whether a dead letter has the record's key, value and headers
      * @param autoCreate whether a missing topic is created

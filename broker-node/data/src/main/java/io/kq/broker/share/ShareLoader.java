@@ -21,7 +21,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Claims a share partition's stored state, and fits it to the log. Any thread; never blocks. */
+/**
+ * Loads one share partition. It claims the stored state, which fences earlier owners. It then
+ * chooses the start offset of a new share partition, or truncates an existing one where the log has
+ * diverged from it. Any thread may call it, and it never blocks: log lookups run on the disk
+ * executor.
+ */
 final class ShareLoader {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -34,7 +39,10 @@ final class ShareLoader {
     private final PartitionLeader leader;
     private final GroupRules group;
 
-    /** What {@code latest} means: records that arrive during the load are delivered. */
+    /**
+     * The offset that {@code latest} resolves to, or -1 if unknown. It is taken when the fetch
+     * arrives, so that records appended during the load are delivered.
+     */
     private final long firstSeenEnd;
 
     private final long deadlineNanos;
@@ -59,21 +67,22 @@ final class ShareLoader {
         this.deadlineNanos = environment.clock().nanoTime() + TIMEOUT.toNanos();
     }
 
-    /** Retries while the state topic is created or its leader changes. */
+    /** Loads the state, retrying while the state topic is being created or its leader changes. */
     CompletableFuture<ShareClaim> load() {
         attempt(0);
         return result;
     }
 
-    /** The same, but fails where that would choose a start offset. */
+    /** Like {@link #load}, but fails instead of choosing a start offset if no state is stored. */
     CompletableFuture<ShareClaim> loadExisting() {
         mustExist = true;
         return load();
     }
 
     /**
-     * Adds the finished offsets that the queue has yet to pass. They are not in the stored state,
-     * so each owner takes them from the start that the coordinator has confirmed.
+     * Adds the finished offsets that lie beyond the snapshot's end. They are not in the stored
+     * state, so each owner takes them from the {@link ShareStart} that the coordinator has
+     * confirmed.
      */
     CompletableFuture<ShareClaim> withFinished(ShareClaim claim, ShareStart confirmed) {
         long from = claim.snapshot().endOffset();
@@ -104,7 +113,8 @@ final class ShareLoader {
                         .states()
                         .apply(StateCommand.claim(key, start.stateEpoch(), leader.leaderEpoch()))
                         .thenComposeAsync(
-                                stored -> download.run(() -> fit(stored, sentNanos)), disk)
+                                stored -> download.run(() -> reconcileWithLog(stored, sentNanos)),
+                                disk)
                         .whenComplete(
                                 (claim, failure) -> {
                                     if (failure == null) {
@@ -116,14 +126,16 @@ final class ShareLoader {
     }
 
     private void onFailed(RejectedException error, int earlierFailures) {
-        boolean passes =
+        boolean isTransient =
                 error.code() != ErrorCode.FENCED_STATE_EPOCH
                         && error.code() != ErrorCode.STORAGE_FAULT
                         && (error.code().isRetriable() || !error.definite());
-        if (passes && leader.isLeading() && environment.clock().nanoTime() - deadlineNanos < 0) {
+        if (isTransient
+                && leader.isLeading()
+                && environment.clock().nanoTime() - deadlineNanos < 0) {
             Duration delay = BACKOFF.delay(earlierFailures, environment.random());
             environment.timers().schedule(delay, () -> attempt(earlierFailures + 1));
-        } else if (passes || error.code() == ErrorCode.FENCED_STATE_EPOCH) {
+        } else if (isTransient || error.code() == ErrorCode.FENCED_STATE_EPOCH) {
             result.completeExceptionally(
                     new RejectedException(
                             ErrorCode.NOT_READY,
@@ -135,7 +147,7 @@ final class ShareLoader {
     }
 
     /** A snapshot that differs from the stored one is stored before any record is delivered. */
-    private CompletableFuture<ShareClaim> fit(StoredState stored, long sentNanos) {
+    private CompletableFuture<ShareClaim> reconcileWithLog(StoredState stored, long sentNanos) {
         if (mustExist && !stored.isStarted()) {
             throw new RejectedException(ErrorCode.FENCED_STATE_EPOCH, "It has been deleted.");
         }
@@ -148,18 +160,21 @@ final class ShareLoader {
                 new ClaimedState(environment.states(), key, stored.owner(), snapshot, List.of());
         return (stored.isStarted() ? withoutLostRecords(claimed) : claimed.store(Map.of()))
                 .thenApply(
-                        fitted ->
+                        reconciled ->
                                 new ShareClaim(
                                         key,
-                                        fitted.owner(),
+                                        reconciled.owner(),
                                         sentNanos,
                                         grantedNanos,
-                                        fitted.snapshot(),
-                                        fitted.pages(),
+                                        reconciled.snapshot(),
+                                        reconciled.pages(),
                                         stored.isStarted()));
     }
 
-    /** After an unclean election, other records have the offsets of those that were lost. */
+    /**
+     * Drops the state of records that an unclean election lost, because other records reuse their
+     * offsets.
+     */
     private CompletableFuture<ClaimedState> withoutLostRecords(ClaimedState claimed) {
         ShareSnapshot snapshot = claimed.snapshot();
         LeaderLog log = leader.reads();
@@ -180,7 +195,9 @@ final class ShareLoader {
         return Math.max(log.logStartOffset(), Math.min(wanted, end));
     }
 
-    /** The start's offset, or less if a restore lost records before it. May block. */
+    /**
+     * The offset that the coordinator gave, lowered if a restore lost records before it. May block.
+     */
     static long givenOffset(LeaderLog log, ShareStart start) {
         return log.divergence(start.offset(), start.leaderEpoch())
                 .map(EpochEnd::endOffset)

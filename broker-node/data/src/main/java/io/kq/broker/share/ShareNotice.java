@@ -1,7 +1,7 @@
 package io.kq.broker.share;
 
 /**
- * What health reports of a share partition that still delivers.
+ * A health warning about a share partition that still delivers records.
  *
  * @param reason a sentence that names the partition
  */

@@ -37,10 +37,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition for one share group, from a claim of its stored state until it is {@linkplain #end
- * ended}. It runs the {@link ShareQueue} with timers and stores its changes; it reads no log.
+ * The leader's state of one partition for one share group. It runs the {@link ShareQueue} state
+ * machine: it supplies the time, fires the timers, stores the changes and wakes waiting fetches. It
+ * does not read the log; {@link LedShare} does. An instance lives from a claim of the stored state
+ * until {@link #end}.
  *
- * <p>Any thread. Its monitor guards the queue, and is held only for a step of it.
+ * <p>Thread-safe. The monitor guards the queue, and is held only for one step of it. The step's
+ * side effects, such as state writes and wake-ups, run after the monitor is released. An
+ * acknowledgement completes only when it is stored and the previous owner's lease has ended.
  */
 public final class SharePartition {
 
@@ -70,16 +74,19 @@ public final class SharePartition {
     private long usedNanos;
     private long trimOffset;
 
-    /** As of its end, with the locks that the next owner inherits. */
-    private StateWriter.@Nullable Revision last;
+    /**
+     * The state when this owner ended, with the locks that the next owner inherits. Null until
+     * then.
+     */
+    private StateWriter.@Nullable Revision finalRevision;
 
-    /** One fetch reads at a time, or all would read the same records. */
+    /** Whether a fetch is reading. Only one may, because all would read the same records. */
     private boolean reading;
 
-    /** Whether another fetch must be woken after that read. */
-    private boolean turnedAway;
+    /** Whether another fetch arrived during that read, and must be woken after it. */
+    private boolean fetchWaiting;
 
-    /** As of the last step. */
+    /** The delay and key order settings as of the last step. */
     private volatile Deferral deferral = Deferral.NONE;
 
     private volatile Map<String, String> inheritedHolders;
@@ -122,16 +129,16 @@ public final class SharePartition {
 
     /** Starts the timers and dead letters, and applies what is due. */
     public void advance() {
-        change((now, millis) -> queue.trim(trimOffset));
+        change((currentRules, millis) -> queue.trim(trimOffset));
     }
 
     /** Makes all waiting records due, and completes when that is stored. */
     CompletableFuture<Void> endBackoffs() {
-        change((now, millis) -> queue.endBackoffs());
+        change((currentRules, millis) -> queue.endBackoffs());
         return stored();
     }
 
-    /** Gives up the records before the log start offset. */
+    /** Drops the records before the log start offset, as {@link ShareQueue#trim} does. */
     public void trim(long logStartOffset) {
         synchronized (this) {
             trimOffset = logStartOffset;
@@ -140,7 +147,7 @@ public final class SharePartition {
                 return;
             }
         }
-        change((now, millis) -> queue.trim(logStartOffset));
+        change((currentRules, millis) -> queue.trim(logStartOffset));
     }
 
     /** As {@link ShareQueue#inheritedHolders}, after the last step. */
@@ -149,20 +156,20 @@ public final class SharePartition {
     }
 
     void dropInheritedLocks(String memberId) {
-        change((now, millis) -> queue.dropInheritedLocks(memberId));
+        change((currentRules, millis) -> queue.dropInheritedLocks(memberId));
     }
 
     void dropInheritedLocks(String memberId, List<AcquiredRange> neverSent) {
-        change((now, millis) -> queue.dropInheritedLocks(memberId, neverSent));
+        change((currentRules, millis) -> queue.dropInheritedLocks(memberId, neverSent));
     }
 
     void repeatInherited(String memberId) {
-        change((now, millis) -> queue.repeatInherited(memberId));
+        change((currentRules, millis) -> queue.repeatInherited(memberId));
     }
 
     /** As {@link ShareQueue#repeat}. */
     public void repeat(String memberId, OffsetRanges offsets) {
-        change((now, millis) -> queue.repeat(memberId, offsets));
+        change((currentRules, millis) -> queue.repeat(memberId, offsets));
     }
 
     synchronized long inheritedCount() {
@@ -178,7 +185,7 @@ public final class SharePartition {
      * later owner needs the records before it.
      */
     CompletableFuture<Long> expireBefore(long offset) {
-        change((now, millis) -> queue.expireBefore(offset));
+        change((currentRules, millis) -> queue.expireBefore(offset));
         long startOffset = status().startOffset();
         return stored().thenApply(done -> startOffset);
     }
@@ -188,20 +195,20 @@ public final class SharePartition {
     }
 
     /**
-     * Lets fetches pass a part of the log until it can be read again. False if records cannot be
-     * parked.
+     * Lets fetches skip a part of the log until it can be read again. Returns false, and does
+     * nothing, if the cluster cannot park records yet.
      */
     boolean onUnreadable(Unreadable.Span span, String reason) {
         if (!rules.get().parks()) {
             return false;
         }
-        change((now, millis) -> queue.onUnreadable(span, millis));
+        change((currentRules, millis) -> queue.onUnreadable(span, millis));
         unreadable.start(reason);
         return true;
     }
 
     void onReadable(long offset) {
-        change((now, millis) -> queue.onReadable(offset));
+        change((currentRules, millis) -> queue.onReadable(offset));
     }
 
     synchronized Unreadable.@Nullable Span unreadableFrom(long offset) {
@@ -212,30 +219,36 @@ public final class SharePartition {
         return unreadable.problem();
     }
 
-    /** Where a fetch would read now, below {@code logEnd}; -1: it must wait for a wake-up. */
+    /**
+     * The offset below {@code logEnd} at which a fetch would read now, or -1 if it must wait for a
+     * wake-up.
+     */
     public synchronized long nextOffset(AcquireRequest request, long logEnd) {
         usedNanos = clock.nanoTime();
-        turnedAway |= reading;
+        fetchWaiting |= reading;
         if (reading || ended != null) {
             return -1;
         }
-        ShareRules now = rules.get();
+        ShareRules currentRules = rules.get();
         queue.onLogEnd(logEnd);
-        long offset = queue.nextFetchOffset(request, now, room(), time.millis());
-        if (!now.deferral().equals(deferral)
+        long offset = queue.nextFetchOffset(request, currentRules, room(), time.millis());
+        if (!currentRules.deferral().equals(deferral)
                 || (offset < 0 && request.workload().reservation().isPaused())) {
             alarm.arm(usedNanos + MemberReservation.RECHECK.toNanos(), usedNanos);
         }
         return offset < logEnd ? offset : -1;
     }
 
-    /** As {@link ShareQueue#isStale}, for a fetch that began then. */
+    /** As {@link ShareQueue#isStale}, for a fetch that began at {@code startNanos}. */
     synchronized boolean isStale(long startNanos) {
         return queue.isStale(
                 rules.get(), TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos));
     }
 
-    /** The same, and unless it is -1, keeps other fetches waiting until {@link #endRead}. */
+    /**
+     * Like {@link #nextOffset}, but unless the result is -1, other fetches wait until {@link
+     * #endRead}.
+     */
     public synchronized long beginRead(AcquireRequest request, long logEnd) {
         long offset = nextOffset(request, logEnd);
         reading |= offset >= 0;
@@ -254,17 +267,19 @@ public final class SharePartition {
         boolean wakes;
         synchronized (this) {
             reading = false;
-            wakes = turnedAway;
-            turnedAway = false;
+            wakes = fetchWaiting;
+            fetchWaiting = false;
             long before = queue.unfinished();
             if (batches.isEmpty()) {
                 queue.onReadFailed();
             } else if (ended == null) {
-                ShareRules now = rules.get();
+                ShareRules currentRules = rules.get();
                 long room = room();
-                // Or two fetches of a member could each take a record on trial.
+                // Without this lock, two fetches of a member could each acquire a record on trial.
                 synchronized (request.workload()) {
-                    acquired = queue.acquire(request, offset, batches, now, room, time.millis());
+                    acquired =
+                            queue.acquire(
+                                    request, offset, batches, currentRules, room, time.millis());
                 }
             }
             wakes |= queue.unfinished() < before;
@@ -279,7 +294,7 @@ public final class SharePartition {
     }
 
     void onPreview(Preview preview) {
-        change((now, millis) -> queue.onPreview(preview, now));
+        change((currentRules, millis) -> queue.onPreview(preview, currentRules));
     }
 
     boolean looksAhead() {
@@ -295,14 +310,15 @@ public final class SharePartition {
     }
 
     /**
-     * Completes when it is known that no other leader had confirmed an acknowledgement at {@code
-     * sinceNanos}. A fetch that acquired then must wait for this before it sends older records.
-     * With key order, its locks are stored then.
+     * Completes when it is known that no other leader had confirmed an acknowledgement by {@code
+     * sinceNanos}. A fetch that acquired records at that time must wait for this before it sends
+     * any that another leader could have delivered. With key order, it also waits until the locks
+     * are stored.
      */
     public CompletableFuture<Void> confirmOwner(long sinceNanos) {
         long revision;
         synchronized (this) {
-            revision = last != null ? last.number() : queue.revision();
+            revision = finalRevision != null ? finalRevision.number() : queue.revision();
         }
         return writer.await(deferral.byKey() ? revision : 0, sinceNanos);
     }
@@ -321,8 +337,9 @@ public final class SharePartition {
         try {
             revision =
                     change(
-                            (now, millis) ->
-                                    queue.acknowledge(memberId, acknowledgements, now, millis));
+                            (currentRules, millis) ->
+                                    queue.acknowledge(
+                                            memberId, acknowledgements, currentRules, millis));
         } catch (RejectedException rejection) {
             return failedFuture(rejection);
         }
@@ -344,18 +361,22 @@ public final class SharePartition {
 
     /** Releases all that the member holds. */
     public void releaseAll(String memberId) {
-        change((now, millis) -> queue.releaseAll(memberId, now, millis));
+        change((currentRules, millis) -> queue.releaseAll(memberId, currentRules, millis));
     }
 
     /** Undoes an acquisition whose records were not sent. The ranges ascend. */
     public void giveBack(String memberId, List<AcquiredRange> acquired) {
-        long revision = change((now, millis) -> queue.giveBack(memberId, acquired));
+        long revision = change((currentRules, millis) -> queue.giveBack(memberId, acquired));
         if (revision < 0 && deferral.byKey()) {
             unsent.accept(memberId, acquired);
         }
     }
 
-    /** Names who gets the stored locks that are given back after the end, by member id. */
+    /**
+     * Sets the callback for records that are given back after {@link #end}. Their locks may be
+     * stored, so the next owner must be told that they were never sent. It receives the member id
+     * and the ranges.
+     */
     void passUnsentTo(BiConsumer<String, List<AcquiredRange>> nextOwner) {
         unsent = nextOwner;
     }
@@ -366,24 +387,27 @@ public final class SharePartition {
 
     /** Completes when all changes so far are stored. */
     CompletableFuture<Void> stored() {
-        long revision = change((now, millis) -> {});
+        long revision = change((currentRules, millis) -> {});
         return revision < 0
                 ? failedFuture(requireNonNull(ended))
                 : writer.await(revision, clock.nanoTime());
     }
 
     void deadLettered(List<Range> written, long beforeOffset) {
-        change((now, millis) -> queue.deadLettered(written, beforeOffset));
+        change((currentRules, millis) -> queue.deadLettered(written, beforeOffset));
     }
 
     private interface Step {
         void run(ShareRules rules, long nowMillis);
     }
 
-    /** What a step leaves to do without the lock. */
+    /** The side effects of a step, which are applied after the lock is released. */
     private record Effects(long revision, long deadlineMillis, boolean archiving, boolean moved) {}
 
-    /** Returns the revision after the step; -1 if the share partition has ended. */
+    /**
+     * Expires what is due, runs the step under the lock, and applies its side effects. Returns the
+     * revision after the step, or -1 if the share partition has ended.
+     */
     private long change(Step step) {
         if (deferral.delays() && time.hasClockStepped()) {
             end(new RejectedException(ErrorCode.NOT_READY, "The node's clock was changed."));
@@ -394,11 +418,11 @@ public final class SharePartition {
             if (ended != null) {
                 return -1;
             }
-            ShareRules now = rules.get();
+            ShareRules currentRules = rules.get();
             long millis = time.millis();
-            queue.advance(now, millis);
+            queue.advance(currentRules, millis);
             try {
-                step.run(now, millis);
+                step.run(currentRules, millis);
             } catch (RejectedException e) {
                 rejection = e;
             }
@@ -412,24 +436,24 @@ public final class SharePartition {
     }
 
     private Effects effects() {
-        ShareRules now = rules.get();
+        ShareRules currentRules = rules.get();
         long millis = time.millis();
-        deferral = now.deferral();
+        deferral = currentRules.deferral();
         if (!inheritedHolders.isEmpty()) {
             inheritedHolders = queue.inheritedHolders();
         }
-        boolean moved = ended == null && queue.arrange(now, room(), spareBytes(), millis);
+        boolean moved = ended == null && queue.arrange(currentRules, room(), spareBytes(), millis);
         charge(ended == null ? queue.unfinished() + queue.heapBytes() / HeapCost.SHARE_RECORD : 0);
         return new Effects(
                 queue.revision(),
-                queue.nextDeadlineMillis(now, millis),
-                queue.isArchiving() && now.deadLetters(),
+                queue.nextDeadlineMillis(currentRules, millis),
+                queue.isArchiving() && currentRules.deadLetters(),
                 moved);
     }
 
     /**
-     * Pages leave a quarter of the node's budget to deliveries, and a large ordered queue another
-     * eighth.
+     * The heap that pages and the look-ahead may still take. A quarter of the node's budget is kept
+     * for deliveries, and a large queue with key order leaves another eighth free.
      */
     private long spareBytes() {
         StoreBudget budget = environment.records();
@@ -457,8 +481,8 @@ public final class SharePartition {
     }
 
     private synchronized StateWriter.Revision revision() {
-        return last != null
-                ? last
+        return finalRevision != null
+                ? finalRevision
                 : new StateWriter.Revision(
                         queue.revision(), queue.snapshot(leaderEpoch), queue.unstoredPages());
     }
@@ -482,7 +506,7 @@ public final class SharePartition {
         watchers.remove(watcher);
     }
 
-    /** Not under the lock. */
+    /** Wakes the waiting fetches and the preview loop. The caller must not hold the lock. */
     void wake() {
         if (looksAhead()) {
             previews.start();
@@ -500,19 +524,19 @@ public final class SharePartition {
         return queue.status();
     }
 
-    /** Its part of each delivery's {@link Receipt}. */
+    /** The owner id that goes into the {@link Receipt} of each delivery. */
     public int ownerId() {
         return ownerId;
     }
 
-    /** Its figures, if a limit has kept it from delivering for a while. */
+    /** The status, if a limit has kept the share partition from delivering for a while. */
     synchronized Optional<ShareStatus> stalled() {
         return queue.isStalled(rules.get(), room(), time.millis())
                 ? Optional.of(queue.status())
                 : Optional.empty();
     }
 
-    /** What was counted under this claim. */
+    /** The totals since this owner claimed the state. */
     public synchronized ShareTotals counted() {
         return queue.totals().since(totalsAtStart);
     }
@@ -539,7 +563,8 @@ public final class SharePartition {
     }
 
     /**
-     * Drops the locks. Acknowledgements in progress are still stored if they can be. Idempotent.
+     * Stops serving the share partition and drops its record locks. Acknowledgements in progress
+     * are still stored if possible. Idempotent.
      */
     public void end(RejectedException reason) {
         synchronized (this) {
@@ -547,7 +572,7 @@ public final class SharePartition {
                 return;
             }
             ended = reason;
-            last = revision();
+            finalRevision = revision();
             queue.dropLocks();
             charge(0);
         }

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share partitions that are loaded on this node. One is loaded on first use, and dropped when
- * its leader epoch or state epoch ends or it is idle. Any thread; never blocks.
+ * The registry of the share partitions that are loaded on this node. A share partition is loaded on
+ * first use, and dropped when its leader epoch or state epoch ends or it becomes idle. Each group
+ * has at most one per partition, and a higher state epoch replaces it. Thread-safe; never blocks.
  */
 public final class SharePartitions {
 
@@ -46,13 +47,15 @@ public final class SharePartitions {
 
     private static final Duration IDLE_MAX = Duration.ofMinutes(5);
 
-    /** For a download. It is shorter than the timeout of the node that asks. */
+    /**
+     * How long a description waits for a download. It is shorter than the calling node's timeout.
+     */
     private static final Duration DESCRIBE_WAIT_MAX = Duration.ofSeconds(4);
 
     /**
      * What the share partitions need from their node.
      *
-     * @param memory in bytes
+     * @param memory the budget for loaded share partitions, in bytes
      * @param disk runs what may block
      */
     public record Host(
@@ -63,7 +66,10 @@ public final class SharePartitions {
             Executor disk,
             Executor deadLetterThread) {}
 
-    /** {@code confirmed} completes when the coordinator has named the state epoch. */
+    /**
+     * A share partition that is loading or loaded. {@code confirmed} completes when the group's
+     * coordinator has confirmed the state epoch.
+     */
     private record Slot(
             ShareKey key,
             PartitionLeader leader,
@@ -84,7 +90,7 @@ public final class SharePartitions {
     }
 
     private final Host host;
-    private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong responseCounter = new AtomicLong();
 
     /** By group. Changed only under the lock of this. */
     private final Map<String, Map<TopicIdPartition, Slot>> slots = new ConcurrentHashMap<>();
@@ -95,7 +101,10 @@ public final class SharePartitions {
         this.host = host;
     }
 
-    /** Names who takes unsent records to the {@link InheritedLocks} of their next owner. */
+    /**
+     * Sets the callback that routes unsent records to the {@link InheritedLocks} of their next
+     * owner.
+     */
     public void passUnsentTo(Consumer<UnsentRecords> router) {
         nextOwners = router;
     }
@@ -105,7 +114,8 @@ public final class SharePartitions {
     }
 
     /**
-     * The share partition of this state epoch or a later one.
+     * Returns the share partition, and loads it unless it is already open at this state epoch or a
+     * later one.
      *
      * @param firstSeenEnd the high watermark when the fetch arrived; -1: not known
      */
@@ -179,9 +189,10 @@ public final class SharePartitions {
     }
 
     /**
-     * Reads a share partition's pages while its coordinator, which may have failed with the last
-     * leader, is asked for the state epoch. The stored state may be void, so it runs only after an
-     * {@link #open} with its epoch.
+     * Starts to load a share partition with parked records while the coordinator is still being
+     * asked for the state epoch. That can be slow, because the coordinator may have failed together
+     * with the last leader. The stored state may be obsolete, so the share partition starts only
+     * after an {@link #open} confirms its epoch.
      */
     public void preload(ShareKey key, PartitionLeader leader) {
         Slot slot = slot(key);
@@ -231,7 +242,8 @@ public final class SharePartitions {
                         nextOwners.accept(
                                 new UnsentRecords(key, leader.leaderEpoch(), memberId, ranges)));
         LedShare share =
-                new LedShare(claim, partition, leader, group, turns, host.environment(), log);
+                new LedShare(
+                        claim, partition, leader, group, responseCounter, host.environment(), log);
         leader.readReplica().addWatcher(share);
         partition.advance();
         return share;
@@ -281,8 +293,9 @@ public final class SharePartitions {
     }
 
     /**
-     * The figures of a share partition. It is loaded only if it has pages, looks ahead, or has dead
-     * letters to write.
+     * Returns the backlog of a share partition. One that is not loaded is described from its stored
+     * snapshot, and is loaded only if it has pages, delays or key order, finished offsets ahead of
+     * it, or dead letters to write.
      */
     public CompletableFuture<ShareBacklog> describe(
             ShareKey key, PartitionLeader leader, ShareStart start) {
@@ -297,7 +310,7 @@ public final class SharePartitions {
         }
         long deadlineNanos = host.environment().clock().nanoTime() + DESCRIBE_WAIT_MAX.toNanos();
         DownloadWait download = new DownloadWait(host.environment(), host.disk(), deadlineNanos);
-        Function<StoredState, ShareBacklog> figures =
+        Function<StoredState, ShareBacklog> toBacklog =
                 stored -> describeStored(key, leader, start, stored, end);
         return host.environment()
                 .states()
@@ -307,7 +320,7 @@ public final class SharePartitions {
                                 needsLoading(key, leader, stored, start)
                                         ? open(key, leader, start, -1).thenApply(LedShare::backlog)
                                         : download.run(
-                                                () -> completedFuture(figures.apply(stored))),
+                                                () -> completedFuture(toBacklog.apply(stored))),
                         start.leaderEpoch() == ShareStart.ANY_EPOCH ? Runnable::run : host.disk());
     }
 
@@ -327,8 +340,8 @@ public final class SharePartitions {
     }
 
     /**
-     * Ends the backoffs of a share partition, and returns its figures from before. Inherited locks
-     * end too, and count as waiting.
+     * Ends the backoffs of a share partition, and returns its backlog from before that. Inherited
+     * locks end too, and count as waiting.
      */
     public CompletableFuture<ShareBacklog> endBackoffs(
             ShareKey key, PartitionLeader leader, ShareStart start) {
@@ -395,7 +408,7 @@ public final class SharePartitions {
         return loaded(key).flatMap(LedShare::stall);
     }
 
-    /** Those that are loaded now. */
+    /** Reports on the share partitions that are loaded now. */
     public List<ShareReport> reports() {
         return slots.values().stream()
                 .flatMap(group -> group.values().stream())
@@ -406,7 +419,8 @@ public final class SharePartitions {
     }
 
     /**
-     * Drops those that have ended or are idle, and those that their group has reset or deleted.
+     * Drops the share partitions that have ended or are idle, and those whose offsets were reset or
+     * deleted.
      *
      * @param starts asks a group's coordinator
      */
@@ -429,8 +443,8 @@ public final class SharePartitions {
     }
 
     /**
-     * Ends the inherited locks of those who have left their groups: they have no session here whose
-     * end would.
+     * Releases the inherited locks of members that have left their groups. Such a member has no
+     * session on this node whose closing would release them.
      *
      * @param members asks a group's coordinator
      */

@@ -17,8 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One fetch's attempts to acquire records from its share partitions, some of which may still be
- * loading. It has a result as soon as a partition has records or an error.
+ * The read side of one share fetch, which a {@link PartitionPoll} repeats until it has a result or
+ * times out. Each attempt acquires records from the fetch's share partitions, some of which may
+ * still be loading. It has a result as soon as a partition has records or an error.
  */
 public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>> {
 
@@ -40,10 +41,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     }
 
     /**
-     * A read that can still be undone.
+     * The records acquired from one partition. The acquisition can still be undone.
      *
-     * @param from null after a failure
-     * @param aged whether another leader can have had the time to deliver some of its records
+     * @param from the share partition; null after a failure
+     * @param aged whether another leader may have had time to deliver some of the records
      */
     public record Taken(
             ShareRead read, String memberId, @Nullable SharePartition from, boolean aged) {
@@ -56,7 +57,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             }
         }
 
-        /** Completes when no other leader can have had the records accepted at {@code nowNanos}. */
+        /**
+         * Completes when it is known that no other leader had confirmed an accept of these records
+         * by {@code nowNanos}.
+         */
         public CompletableFuture<Void> confirmed(long nowNanos) {
             return from != null && aged ? from.confirmOwner(nowNanos) : completedFuture(null);
         }
@@ -70,13 +74,16 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     /** When the fetch began, if its client fetches from all leaders at once. */
     private final OptionalLong fannedOutNanos;
 
-    /** Of each source, when the fetch began. */
+    /** The log end offset of each source when the fetch began. */
     private final long[] logEnds;
 
     /** Guarded by this. Not null while the poll waits. */
     private @Nullable PartitionWatcher watcher;
 
-    /** With a {@code recordsMax} of 0 it acquires nothing, and ends when it could. */
+    /**
+     * With a {@code recordsMax} of 0, the pass acquires nothing, and completes as soon as it could
+     * acquire a record.
+     */
     public SharePass(List<Source> sources, AcquireRequest wanted, int bytesMin, int bytesMax) {
         this(sources, wanted, bytesMin, bytesMax, OptionalLong.empty());
     }
@@ -99,7 +106,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         }
     }
 
-    /** The share partitions pass on their logs' wake-ups. */
+    /** Empty, because the share partitions forward the wake-ups of their logs. */
     @Override
     public List<ReadReplica> replicas() {
         return List.of();
@@ -239,7 +246,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         long records = 0;
         int bytes = 0;
         long isolatedBefore = wanted.workload().isolatedFetches();
-        for (int i : inTurn()) {
+        for (int i : leastRecentlyServedFirst()) {
             Source source = sources.get(i);
             LedShare share = source.loaded();
             RejectedException failure = source.failure();
@@ -273,10 +280,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
 
     /**
      * The indexes of the sources, the least recently served first. A paced response often has room
-     * for one partition only, and a rotation would skip some whenever a fetch stays empty or a
+     * for only one partition, and round robin would skip some whenever a fetch stays empty or a
      * member is new.
      */
-    private int[] inTurn() {
+    private int[] leastRecentlyServedFirst() {
         int count = sources.size();
         long[] ranks = new long[count];
         for (int i = 0; i < count; i++) {

@@ -16,7 +16,7 @@ public final class SharePositions {
     /**
      * Loads the share partition only if it has finished records after its start offset.
      *
-     * @param decoder reads the pages of parked records
+     * @param decoder the executor that decodes the pages of parked records
      */
     public static CompletableFuture<SharePosition> read(
             SharePartitions partitions,

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a fetch got from one partition.
  *
- * @param slice whole batches, hot or verified, which the receiver closes. It may have records that
- *     were not acquired, and an acquired offset may have no record.
+ * @param slice whole batches, which the receiver closes. They were appended recently or are
+ *     verified. The slice may have records that were not acquired, and an acquired offset may have
+ *     no record.
  * @param acquired ascending; empty after a failure
  */
 public record ShareRead(

@@ -9,10 +9,11 @@ import java.util.Optional;
 /**
  * A share partition that this node leads, for metrics and health.
  *
- * @param counted since it was loaded
+ * @param counted the totals since it was loaded
  * @param deadLetterProblem why its dead letters keep failing, if they do
  * @param stall why a limit keeps it from delivering new records, if one does
- * @param oldestAge of its oldest unfinished record; zero if there is none or it is not known
+ * @param oldestAge the age of its oldest unfinished record; zero if there is none or it is not
+ *     known
  */
 public record ShareReport(
         String groupId,

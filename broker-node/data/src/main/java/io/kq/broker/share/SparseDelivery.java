@@ -21,14 +21,15 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of a read that have acquired records. If those are a small part of their span, they
- * are sent alone, in batches such as compaction leaves. One thread.
+ * Rebuilds the batches of a read with only the acquired records, when those are a small part of the
+ * bytes that would otherwise be sent. The rebuilt batches have offset gaps, like compacted ones.
+ * Used by one thread.
  */
 final class SparseDelivery {
 
     private static final HeapBudget BUDGET = HeapBudget.within(RequestHeap.PROCESS);
 
-    /** Less is not worth a copy. */
+    /** A smaller saving is not worth a copy. */
     private static final int SAVED_BYTES_MIN = 512;
 
     /** A batch at its position in the read, and how many of its offsets are acquired. */
@@ -49,7 +50,7 @@ final class SparseDelivery {
     private final List<AcquiredRange> acquired;
     private final List<Part> parts = new ArrayList<>();
 
-    /** The ranges ascend, and are at least one. */
+    /** {@code acquired} must be ascending and not empty. */
     SparseDelivery(List<RecordBatchHeader> headers, List<AcquiredRange> acquired) {
         this.acquired = acquired;
         int position = 0;
@@ -81,7 +82,10 @@ final class SparseDelivery {
         return found;
     }
 
-    /** Whether more than half of the span would be sent in vain. */
+    /**
+     * Whether more than half of the bytes from the first needed batch to the last were not
+     * acquired.
+     */
     boolean isSparse() {
         if (parts.isEmpty()) {
             return false;
@@ -104,8 +108,9 @@ final class SparseDelivery {
     }
 
     /**
-     * A copy without the other records. Null if there is no memory for it or it fails: the span is
-     * sent then, and its reader reports any damage.
+     * Copies the batches without the records that were not acquired. Returns null if there is no
+     * memory or the copy fails. The caller then sends the original batches, and whoever reads those
+     * reports any corruption.
      *
      * @param decompresses false on an event loop, where compressed batches stay whole
      */
@@ -177,7 +182,7 @@ final class SparseDelivery {
             target.put(batches.bytes().slice(position, target.remaining()));
         }
 
-        /** Its source was hot or verified. */
+        /** Does nothing: the source batches were appended recently or have been verified. */
         @Override
         public void verify() {}
 

@@ -25,13 +25,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the snapshots of one share partition. One write is in flight, and the next one has all
- * that changed meanwhile. A failed write is repeated with the newest snapshot. Any thread.
+ * Writes the snapshots of one share partition to the state topic. One write is in flight at a time,
+ * and the next includes all changes made meanwhile. A failed write is retried with the newest
+ * snapshot. Thread-safe.
  *
- * <p>A successful write also shows that no other leader had claimed the state when it was sent.
- * That is taken to hold for {@link #LEASE} more, and a new owner confirms no acknowledgement for as
- * long. So a leader that does not know of its successor never delivers a record that was accepted
- * there.
+ * <p>Writes also renew the owner's lease. A successful write proves that no other leader had
+ * claimed the state when it was sent. The owner relies on that for {@link #LEASE} after sending,
+ * and a new owner confirms no acknowledgement for the same time after its claim. So a leader that
+ * does not know of its successor never delivers a record that was accepted there.
  */
 final class StateWriter {
 
@@ -53,7 +54,7 @@ final class StateWriter {
     private final LongConsumer onStored;
     private final Consumer<RejectedException> onFenced;
 
-    /** Belongs to the write in flight. */
+    /** Used only by the write in flight, so it needs no lock. */
     private final DeltaEncoder encoder = new DeltaEncoder();
 
     // Guarded by this.
@@ -85,7 +86,10 @@ final class StateWriter {
         this.onFenced = onFenced;
     }
 
-    /** Has the revision stored. Not under the share partition's lock. */
+    /**
+     * Requests a write that includes this revision. The caller must not hold the share partition's
+     * lock.
+     */
     void store(long revision) {
         synchronized (this) {
             if (revision <= wantedRevision) {
@@ -97,9 +101,9 @@ final class StateWriter {
     }
 
     /**
-     * Completes when the revision is stored and this node is known to have owned the state at
-     * {@code sinceNanos}. After a failure the outcome is unknown. Not under the share partition's
-     * lock.
+     * Completes when the revision is stored and the lease covers {@code sinceNanos}. After a
+     * failure, the revision may or may not be stored. The caller must not hold the share
+     * partition's lock.
      */
     CompletableFuture<Void> await(long revision, long sinceNanos) {
         Waiter waiter = new Waiter(revision, sinceNanos, new CompletableFuture<>());

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out when the unreadable spans of one share partition can be read again, so that no fetch
- * has to try. A failed read does not always tell where the fault ends, so this also bisects each
- * span, at random points. Any thread.
+ * Probes the unreadable spans of one share partition in the background, so that no fetch has to
+ * find out when they can be read again. A failed read does not always tell where the fault ends, so
+ * the loop also narrows each span by bisecting it at random offsets. Thread-safe.
  */
 final class UnreadableLoop {
 
@@ -21,7 +21,10 @@ final class UnreadableLoop {
     private static final Duration DOWNLOAD_POLL = Duration.ofMillis(100);
     private static final int DOWNLOAD_POLLS_MAX = 300;
 
-    /** A slow download or a moment's failure is over sooner. */
+    /**
+     * How long records are unreadable before it is reported. A slow download or a brief failure
+     * ends sooner.
+     */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(2);
 
     private record Problem(String reason, long sinceNanos) {}
@@ -39,7 +42,9 @@ final class UnreadableLoop {
         this.environment = environment;
     }
 
-    /** Not under the share partition's lock. */
+    /**
+     * Starts the loop unless it is running. The caller must not hold the share partition's lock.
+     */
     void start(String reason) {
         if (problem.compareAndSet(null, new Problem(reason, environment.clock().nanoTime()))) {
             environment.timers().schedule(DOWNLOAD_POLL, () -> probeAfter(-1));

@@ -5,10 +5,10 @@ import io.kq.broker.share.state.ShareKey;
 import java.util.List;
 
 /**
- * Records whose locks an owner may have stored, but which it could no longer send. Their keys would
- * wait for those locks to expire.
+ * Records that an owner acquired for a member but could not send before it ended. Their locks may
+ * be stored, so unless the next owner drops them, their keys are blocked until the locks expire.
  *
- * @param leaderEpoch of that owner
+ * @param leaderEpoch the leader epoch of that owner
  * @param ranges ascending
  */
 public record UnsentRecords(
