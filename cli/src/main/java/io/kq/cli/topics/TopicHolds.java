@@ -10,12 +10,17 @@ import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** What {@code --describe} adds to the partitions whose records are held. */
 record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
 
     static final TopicHolds NONE = new TopicHolds(Map.of());
+
+    /** The nodes are older than 0.6.0, or the topic has just been deleted. */
+    private static final Set<ErrorCode> EXPECTED_ERRORS =
+            Set.of(ErrorCode.UPGRADE_NEEDED, ErrorCode.UNSUPPORTED, ErrorCode.TOPIC_NOT_FOUND);
 
     /**
      * Each request goes to all the topic's leaders, so a listing of the whole cluster asks only
@@ -34,8 +39,9 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
                     session.await(session.admin().describeHolds(topic.name())).stream()
                             .collect(Collectors.groupingBy(hold -> hold.partition().partition())));
         } catch (RejectedException e) {
-            if (e.code() != ErrorCode.UNSUPPORTED && e.code() != ErrorCode.TOPIC_NOT_FOUND) {
-                throw e;
+            // The rest of the description is still right, and is needed most during an outage.
+            if (!EXPECTED_ERRORS.contains(e.code())) {
+                session.warn("Could not list the holds of " + topic.name() + ": " + e.getMessage());
             }
             return NONE;
         }

@@ -99,7 +99,7 @@ public final class ReplicaCalls {
     public CompletableFuture<List<HoldDescription>> holds(String topic) {
         return Pages.all(
                 token ->
-                        calls.call(
+                        calls.callNewer(
                                 ReplicaServiceGrpc.getDescribeHoldsMethod(),
                                 DescribeHoldsRequest.newBuilder()
                                         .setTopic(topic)

@@ -43,7 +43,7 @@ public record RestorePointCalls(UnaryCalls calls) {
     }
 
     public CompletableFuture<List<String>> listRemainingCopies(String topic) {
-        return calls.call(
+        return calls.callNewer(
                         RestorePointServiceGrpc.getListRemainingCopiesMethod(),
                         ListRemainingCopiesRequest.newBuilder().setTopic(topic).build())
                 .thenApply(response -> List.copyOf(response.getRemainingList()));
