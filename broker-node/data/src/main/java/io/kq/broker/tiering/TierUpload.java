@@ -137,7 +137,7 @@ final class TierUpload {
                         log.id());
                 LogBytes batches = bytesOf(slice);
                 BatchIndex index = indexOf(slice, batches);
-                if (base == end || !addRestOfBatch(log, slice)) {
+                if (base >= end || !addRestOfBatch(log, slice)) {
                     add(
                             batches,
                             index.with(
