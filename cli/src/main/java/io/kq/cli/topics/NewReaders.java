@@ -11,6 +11,7 @@ import io.kq.protocol.acl.Grants;
 import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.ResourceType;
 import java.util.List;
+import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -33,8 +34,12 @@ final class NewReaders {
         }
         if (!readers.isEmpty()) {
             session.warn(
-                    "The ACLs of %s let %s read it, unlike those of %s."
-                            .formatted(newName, String.join(", ", readers), name));
+                    String.format(
+                            Locale.ROOT,
+                            "The ACLs of %s let %s read it, unlike those of %s.",
+                            newName,
+                            String.join(", ", readers),
+                            name));
         }
     }
 

@@ -18,6 +18,7 @@ import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -77,10 +78,16 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
         }
         String subject =
                 found.size() == 1
-                        ? "The deleted topic or copy '%s' with the id %s keeps its records"
-                                .formatted(name, found.get(0).id())
-                        : "%d deleted topics or copies named '%s' keep their records"
-                                .formatted(found.size(), name);
+                        ? String.format(
+                                Locale.ROOT,
+                                "The deleted topic or copy '%s' with the id %s keeps its records",
+                                name,
+                                found.get(0).id())
+                        : String.format(
+                                Locale.ROOT,
+                                "%d deleted topics or copies named '%s' keep their records",
+                                found.size(),
+                                name);
         return List.of(new Copy(subject + ": run kq topics purge " + name + ".", true));
     }
 
@@ -149,15 +156,21 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
 
     private String describe(Restored other, String name) {
         if (!mayName.test(other.name())) {
-            return "A topic that you may not describe was restored from '%s' and keeps its records."
-                    .formatted(name);
+            return String.format(
+                    Locale.ROOT,
+                    "A topic that you may not describe was restored from '%s' and keeps its"
+                            + " records.",
+                    name);
         }
-        return (other.deleted()
+        return String.format(
+                Locale.ROOT,
+                other.deleted()
                         ? "The deleted topic '%1$s' was restored from '%2$s' and keeps its records:"
                                 + " run kq topics purge %1$s."
                         : "Topic '%1$s' was restored from '%2$s' and keeps its records: delete and"
-                                + " purge them there too.")
-                .formatted(other.name(), name);
+                                + " purge them there too.",
+                other.name(),
+                name);
     }
 
     /** Those that the store keeps of any topic. */

@@ -21,6 +21,7 @@ import io.kq.runtime.Invariant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -196,9 +197,13 @@ public final class ReclaimCommand {
                 if (!ends.isEmpty()) {
                     outside.out()
                             .println(
-                                    "  undoes the purge of %s, by %s, up to partition:offset %s"
-                                            .formatted(
-                                                    topic.name(), author, String.join(" ", ends)));
+                                    String.format(
+                                            Locale.ROOT,
+                                            "  undoes the purge of %s, by %s, up to"
+                                                    + " partition:offset %s",
+                                            topic.name(),
+                                            author,
+                                            String.join(" ", ends)));
                 }
             }
         }
