@@ -32,8 +32,8 @@ final class AbortedIndex {
     /**
      * The transactions at the end of a sealed segment.
      *
-     * @param truncationCounter the log's truncation counter when they were read. A truncation can make the
-     *     segment active again, which invalidates the entry.
+     * @param truncationCounter the log's truncation counter when they were read. A truncation can
+     *     make the segment active again, which invalidates the entry.
      */
     private record Cached(int truncationCounter, SoftReference<TransactionSnapshot> transactions) {}
 

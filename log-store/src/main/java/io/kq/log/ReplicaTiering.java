@@ -162,7 +162,8 @@ final class ReplicaTiering implements LogTiering {
             segment.file().unpin();
         }
         table.onSegmentStart(reached);
-        return new ReplayPoint(segment, from.truncationCounter(), position, table.snapshot(reached));
+        return new ReplayPoint(
+                segment, from.truncationCounter(), position, table.snapshot(reached));
     }
 
     @Override

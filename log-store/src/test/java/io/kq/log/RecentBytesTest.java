@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.log.segment.BatchRange;
-import io.kq.log.segment.TailBuffer;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RecentBytes;
 import io.kq.log.segment.StampedBatch;
+import io.kq.log.segment.TailBuffer;
 import io.kq.log.segment.TailMemory;
-import io.kq.log.slice.TailBufferSlice;
 import io.kq.log.slice.LogSlice;
+import io.kq.log.slice.TailBufferSlice;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
 import java.io.IOException;

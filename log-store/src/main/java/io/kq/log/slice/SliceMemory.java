@@ -1,8 +1,8 @@
 package io.kq.log.slice;
 
+import io.kq.log.io.AlignedBuffer;
 import io.kq.log.io.DirectReads;
 import io.kq.log.io.LogFile;
-import io.kq.log.io.AlignedBuffer;
 import io.kq.log.io.SegmentFile;
 import io.kq.log.segment.TailMemory;
 import java.io.IOException;

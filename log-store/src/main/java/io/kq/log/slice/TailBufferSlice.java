@@ -1,10 +1,10 @@
 package io.kq.log.slice;
 
 import io.kq.log.segment.BatchRange;
-import io.kq.log.segment.TailBuffer;
 import io.kq.log.segment.LogTail;
 import io.kq.log.segment.RecentBytes;
 import io.kq.log.segment.Segment;
+import io.kq.log.segment.TailBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -3,8 +3,8 @@ package io.kq.log.slice;
 import static io.kq.log.io.AlignedBuffer.BYTES_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.log.io.DirectReads;
 import io.kq.log.io.AlignedBuffer;
+import io.kq.log.io.DirectReads;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

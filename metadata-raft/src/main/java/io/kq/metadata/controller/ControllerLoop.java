@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * Futures complete on the event loop, so a callback must move slow work to another thread.
  *
  * <p>Each time the controller becomes active it starts from the committed image, with a new {@link
- * ControllerWritePath} for the operation queue. It discards the queue and the sessions when it loses
- * the leadership, or when the outcome of a batch is unknown.
+ * ControllerWritePath} for the operation queue. It discards the queue and the sessions when it
+ * loses the leadership, or when the outcome of a batch is unknown.
  */
 public final class ControllerLoop implements BrokerSessions, AutoCloseable {
 
@@ -328,8 +328,10 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                 "the log is of cluster %s, not %s",
                 image.cluster().id(),
                 clusterId);
-        ControllerWritePath tenure = new ControllerWritePath(term, ports, config, this::onOutcomeUnknown);
-        PeriodicElections leaders = new PeriodicElections(tenure, ports, config, rules, comparisonObserver);
+        ControllerWritePath tenure =
+                new ControllerWritePath(term, ports, config, this::onOutcomeUnknown);
+        PeriodicElections leaders =
+                new PeriodicElections(tenure, ports, config, rules, comparisonObserver);
         BrokerSessionTracker sessions =
                 new BrokerSessionTracker(
                         tenure,

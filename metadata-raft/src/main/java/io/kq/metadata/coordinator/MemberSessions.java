@@ -211,7 +211,9 @@ final class MemberSessions {
     /** Extends the timers of all sessions by the length of a coordinator pause. */
     void extendTimers(long nanos) {
         groups.values()
-                .forEach(members -> members.values().forEach(session -> session.extendTimers(nanos)));
+                .forEach(
+                        members ->
+                                members.values().forEach(session -> session.extendTimers(nanos)));
     }
 
     /**

@@ -47,7 +47,10 @@ public interface ShardOperation<R> {
     /** The decision's log entry is applied, or it needed none. */
     default void onCommitted(R reply) {}
 
-    /** Wraps an operation so that it may overtake membership changes; see {@link #mayOvertakeMembershipChanges}. */
+    /**
+     * Wraps an operation so that it may overtake membership changes; see {@link
+     * #mayOvertakeMembershipChanges}.
+     */
     static <R> ShardOperation<R> beside(ShardOperation<R> operation) {
         return new ShardOperation<>() {
             @Override

@@ -65,7 +65,8 @@ class GroupDecisionsTest {
     private void run(Consumer<ShardBatchBuilder> what) {
         AssignmentPacing pacing =
                 new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
-        ShardBatchBuilder batch = new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), 77);
+        ShardBatchBuilder batch =
+                new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), 77);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

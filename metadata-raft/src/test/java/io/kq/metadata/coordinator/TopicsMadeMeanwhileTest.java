@@ -48,7 +48,8 @@ class TopicsMadeMeanwhileTest {
     private void turn(Consumer<ShardBatchBuilder> what) {
         AssignmentPacing pacing =
                 new AssignmentPacing(image, new MemberSessions(image, 0), new ManualClock());
-        ShardBatchBuilder batch = new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), nowMillis);
+        ShardBatchBuilder batch =
+                new ShardBatchBuilder(image, decisions, pacing, new ManualClock(), nowMillis);
         what.accept(batch);
         batch.decideChanges();
         image = image.with(batch.records());

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The thread that drains the session reads and sends hot data, which is in the page cache. Cold
  * data may have to come from the disk, so a background thread first loads it and checks its CRCs.
- * For the plain format, a large batch is decompressed only on a thread that {@link DecompressionHandoff}
- * provides.
+ * For the plain format, a large batch is decompressed only on a thread that {@link
+ * DecompressionHandoff} provides.
  *
  * <p>Non-volatile state is confined to the draining thread. The watcher callbacks run on any
  * thread, and only set a volatile field and wake the session.

@@ -49,7 +49,10 @@ public record Outside(
 
     /** Without tiered storage. */
     public Outside(
-            LeaderLinks leaders, IsrProposals controller, LeaderCore core, CheckpointStore memories) {
+            LeaderLinks leaders,
+            IsrProposals controller,
+            LeaderCore core,
+            CheckpointStore memories) {
         this(leaders, controller, core, memories, TierLinks.NONE);
     }
 }

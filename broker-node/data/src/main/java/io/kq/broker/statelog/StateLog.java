@@ -93,7 +93,8 @@ public record StateLog(PartitionLeader leader, Clock clock) {
         turn.begin();
         try {
             leader.append(
-                    List.of(new PendingAppend(valid, Acks.ALL, COMMIT_TIMEOUT.toNanos(), commit)), turn);
+                    List.of(new PendingAppend(valid, Acks.ALL, COMMIT_TIMEOUT.toNanos(), commit)),
+                    turn);
         } finally {
             turn.end();
         }

@@ -104,7 +104,8 @@ class PartitionLeaderTest {
     private void append(String name, Acks acks) {
         turn.begin();
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(10, 100), acks, TIMEOUT, named(name))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 100), acks, TIMEOUT, named(name))),
+                turn);
         turn.end();
     }
 
@@ -130,9 +131,11 @@ class PartitionLeaderTest {
         leader.readReplica().addWatcher(watcher());
         turn.begin();
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("a"))),
+                turn);
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"))), turn);
+                List.of(new PendingAppend(Batches.opaque(10, 1), Acks.ALL, TIMEOUT, named("b"))),
+                turn);
         turn.end();
         assertThat(seen).containsExactly("a@0", "b@10", "sent", "sent", "readable to 20");
     }
@@ -191,13 +194,19 @@ class PartitionLeaderTest {
     void committedDuplicateIsAcknowledgedWithItsOriginalOffset() {
         turn.begin();
         leader.append(
-                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         leader.append(
-                List.of(new PendingAppend(Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.idempotent(3, 9, 3), Acks.ALL, TIMEOUT, named("b"))),
                 turn);
         leader.append(
-                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         turn.end();
         assertThat(seen).startsWith("a@0", "b@3", "a@0 again");
@@ -209,10 +218,14 @@ class PartitionLeaderTest {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
-                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         leader.append(
-                List.of(new PendingAppend(Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.idempotent(3, 9, 0), Acks.ALL, TIMEOUT, named("a"))),
                 turn);
         turn.end();
         assertThat(seen).isEmpty();
@@ -231,7 +244,9 @@ class PartitionLeaderTest {
     @Test
     void acksZeroDoesNotWait() {
         turn.begin();
-        leader.append(List.of(new PendingAppend(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)), turn);
+        leader.append(
+                List.of(new PendingAppend(Batches.opaque(10, 100), Acks.NONE, TIMEOUT, null)),
+                turn);
         turn.end();
         assertThat(seen).isEmpty();
         assertThat(leader.reads().readableEnd()).isEqualTo(10);
@@ -265,9 +280,12 @@ class PartitionLeaderTest {
         leader = leader(isr(0, List.of(1, 2), 1), false);
         turn.begin();
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"))), turn);
+                List.of(new PendingAppend(Batches.opaque(1, 1), Acks.ALL, TIMEOUT, named("late"))),
+                turn);
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"))),
+                List.of(
+                        new PendingAppend(
+                                Batches.opaque(1, 1), Acks.ALL, TIMEOUT / 2, named("soon"))),
                 turn);
         turn.end();
         clock.advance(Duration.ofNanos(TIMEOUT / 2));

@@ -307,7 +307,9 @@ class PartitionRegistryTest {
         Turn turn = new Turn(Clock.system());
         turn.begin();
         leaderOf("t", 0)
-                .append(List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)), turn);
+                .append(
+                        List.of(new PendingAppend(Batches.opaque(4, 10), Acks.NONE, 0, null)),
+                        turn);
         turn.end();
         registry.close();
         registry = newProcess();

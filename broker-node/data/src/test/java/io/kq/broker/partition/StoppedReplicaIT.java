@@ -136,7 +136,9 @@ class StoppedReplicaIT implements LeaderLinks {
         turn.begin();
         AckListener listener = new RecordingAckListener("append", responses);
         leader.append(
-                List.of(new PendingAppend(Batches.opaque(records, 10), Acks.ALL, 1L << 40, listener)),
+                List.of(
+                        new PendingAppend(
+                                Batches.opaque(records, 10), Acks.ALL, 1L << 40, listener)),
                 turn);
         turn.end();
     }

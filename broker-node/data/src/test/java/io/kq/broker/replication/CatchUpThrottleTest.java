@@ -121,7 +121,8 @@ class CatchUpThrottleTest {
         PartitionLeader leader = registry.leaderOf(id(partition));
         int payloadBytes = batchBytes - Batches.opaque(1, 0).sizeBytes();
         for (int i = 0; i < batches; i++) {
-            PendingAppend offer = new PendingAppend(Batches.opaque(1, payloadBytes), Acks.NONE, 0, null);
+            PendingAppend offer =
+                    new PendingAppend(Batches.opaque(1, payloadBytes), Acks.NONE, 0, null);
             betweenTicks(
                     () -> {
                         Turn turn = new Turn(clock);

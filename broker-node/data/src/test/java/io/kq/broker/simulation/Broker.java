@@ -165,7 +165,8 @@ final class Broker {
     CompletableFuture<PartitionLog.AppendOutcome> append(
             PartitionLeader leader, BatchBytes batch, AppendOrigin origin) {
         Response response = new Response(new CompletableFuture<>());
-        PendingAppend offer = new PendingAppend(batch, Acks.ALL, SECONDS.toNanos(1), response, true, origin);
+        PendingAppend offer =
+                new PendingAppend(batch, Acks.ALL, SECONDS.toNanos(1), response, true, origin);
         Turn turn = new Turn(cluster.time.clock());
         turn.begin();
         try {

@@ -221,13 +221,15 @@ public final class BatchAppender {
     private int retryWithAnySequence(
             int index, PartitionLeader leader, PendingWrite write, RejectedException gap) {
         Append.Listener listener = write.listeners().get(index);
-        Optional<RejectedException> rejection = listener.checkFirstSequence(gap, leader.leaderEpoch());
+        Optional<RejectedException> rejection =
+                listener.checkFirstSequence(gap, leader.leaderEpoch());
         if (rejection.isPresent()) {
             listener.onRejected(rejection.get());
             return 1;
         }
         PendingAppend offer = write.offers().get(index);
-        PendingAppend again = offer.with(offer.batch(), new AppendOrigin.Continuing(offer.origin()));
+        PendingAppend again =
+                offer.with(offer.batch(), new AppendOrigin.Continuing(offer.origin()));
         return appendFrom(0, leader, new PendingWrite(List.of(again), List.of(listener)));
     }
 

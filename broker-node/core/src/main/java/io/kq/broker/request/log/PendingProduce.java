@@ -175,7 +175,8 @@ public final class PendingProduce {
         }
 
         @Override
-        public Optional<RejectedException> checkFirstSequence(RejectedException gap, int leaderEpoch) {
+        public Optional<RejectedException> checkFirstSequence(
+                RejectedException gap, int leaderEpoch) {
             if (!rejectedSequences.mayOvertake(
                     partition(), Objects.requireNonNull(header), leaderEpoch)) {
                 return Optional.empty();

@@ -54,7 +54,10 @@ final class TransactionGate {
 
     /** A batch with its own copy of its bytes. */
     private record Held(
-            PendingAppend offer, Append.Listener listener, TransactionClaim claim, Reservation memory) {
+            PendingAppend offer,
+            Append.Listener listener,
+            TransactionClaim claim,
+            Reservation memory) {
         RecordBatchHeader header() {
             return offer.batch().header();
         }
@@ -84,7 +87,10 @@ final class TransactionGate {
      * @throws RejectedException OVERLOADED; the listener is not called
      */
     void hold(
-            PartitionLeader leader, PendingAppend offer, Append.Listener listener, TransactionClaim claim) {
+            PartitionLeader leader,
+            PendingAppend offer,
+            Append.Listener listener,
+            TransactionClaim claim) {
         BatchBytes copy = BatchBytes.of(offer.batch().toContiguous());
         Append.Listener once = new SingleOutcome(listener);
         PendingAppend owned =

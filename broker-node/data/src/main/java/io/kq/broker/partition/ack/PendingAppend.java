@@ -26,7 +26,8 @@ public record PendingAppend(
         AppendOrigin origin) {
 
     /** A producer's offer that is rejected below {@code min.insync.replicas}. */
-    public PendingAppend(BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
+    public PendingAppend(
+            BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
         this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);
     }
 

@@ -118,7 +118,9 @@ class LyingFollowerIT {
     private void append(int bytes) {
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        leader().append(List.of(new PendingAppend(Batches.opaque(4, bytes), Acks.NONE, 0, null)), turn);
+        leader().append(
+                        List.of(new PendingAppend(Batches.opaque(4, bytes), Acks.NONE, 0, null)),
+                        turn);
         turn.end();
     }
 

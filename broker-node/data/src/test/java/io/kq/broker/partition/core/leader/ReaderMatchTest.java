@@ -39,7 +39,9 @@ class ReaderMatchTest {
         assertThat(findDivergence(50, 1)).isEqualTo(HERE);
         assertThat(findDivergence(100, 4)).isEqualTo(HERE);
         assertThat(findDivergence(30, 4)).as("read again, knowing of more").isEqualTo(HERE);
-        assertThat(findDivergence(50, 3)).as("an epoch in which nothing was written").isEqualTo(HERE);
+        assertThat(findDivergence(50, 3))
+                .as("an epoch in which nothing was written")
+                .isEqualTo(HERE);
     }
 
     /** All replicas came back empty, and much was written since. */
