@@ -79,18 +79,19 @@ public final class BatchValidator {
     }
 
     /**
-     * Whether a record of the batch has a delivery time. An unvalidated batch is read for that, on
-     * an event loop, so the result is false if it is malformed or too large.
+     * Whether a record of the batch has a delivery time, if that is quick enough to find out on an
+     * event loop; otherwise empty, and {@link #validate} tells. No record of a malformed batch can
+     * be delivered, so it has none.
      */
-    public static boolean findsDeliveryTime(BatchBytes batch) {
-        if (batch.isValidated()) {
-            return batch.hasDeliveryTime();
+    public static Optional<Boolean> findsDeliveryTime(BatchBytes batch) {
+        if (batch.isValidated() || !batch.mayHaveDeliveryTime()) {
+            return Optional.of(batch.mayHaveDeliveryTime());
         }
         try {
             CompressionCodec codec = CompressionCodec.ofId(batch.header().codecId());
             boolean plain = codec == CompressionCodec.NONE;
             if (batch.sizeBytes() > (plain ? MessageLimits.MESSAGE_BYTES_MAX : SMALL_BYTES)) {
-                return false;
+                return Optional.empty();
             }
             RecordScanner scanner =
                     new RecordScanner(
@@ -100,12 +101,15 @@ public final class BatchValidator {
                                     : codec.decompress(batch.records(), SMALL_BYTES));
             while (scanner.advance()) {
                 if (scanner.sawDeliveryTime()) {
-                    return true;
+                    return Optional.of(true);
                 }
             }
-            return false;
+            return Optional.of(false);
         } catch (RejectedException unreadable) {
-            return false;
+            boolean malformed =
+                    unreadable.code() == ErrorCode.CORRUPT_BATCH
+                            && !BatchViolation.DECOMPRESSED_SIZE.caused(unreadable);
+            return malformed ? Optional.of(false) : Optional.empty();
         }
     }
 

@@ -63,7 +63,7 @@ public final class BatchBytes {
             throw new IllegalArgumentException(
                     "a record batch must be at least 61 bytes, not " + size);
         }
-        return new BatchBytes(parts, size, readHeader(parts), false, false);
+        return new BatchBytes(parts, size, readHeader(parts), false, true);
     }
 
     /**
@@ -156,13 +156,18 @@ public final class BatchBytes {
         return validated(deliveryTime);
     }
 
-    /** The same with what the checks have found for {@link #hasDeliveryTime}. */
+    /** The same, with the checks' result for {@link #mayHaveDeliveryTime}. */
     public BatchBytes validated(boolean hasDeliveryTime) {
         return new BatchBytes(parts, sizeBytes, header, true, hasDeliveryTime);
     }
 
-    /** Whether validation has found a record with a delivery time. */
-    public boolean hasDeliveryTime() {
+    /** The same bytes, with their producer's promise that no record has a delivery time. */
+    public BatchBytes withoutDeliveryTime() {
+        return new BatchBytes(parts, sizeBytes, header, validated, false);
+    }
+
+    /** False if validation or the producer has ruled out that a record has a delivery time. */
+    public boolean mayHaveDeliveryTime() {
         return deliveryTime;
     }
 

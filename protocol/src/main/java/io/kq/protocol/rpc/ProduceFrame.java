@@ -121,9 +121,14 @@ public final class ProduceFrame implements AutoCloseable {
                     usable ? topicId(head.getTopicId()) : null,
                     timeoutMillis(head.getTimeoutMs()),
                     head.getTransactionalId(),
-                    usable && packed != null ? BatchBytes.owning(packed) : null,
+                    usable && packed != null ? batch(head, packed) : null,
                     usable && packed == null ? head.getPlain() : null,
                     problem);
+        }
+
+        private static BatchBytes batch(ProduceBatch head, ByteBuffer[] packed) {
+            BatchBytes batch = BatchBytes.owning(packed);
+            return head.getNoDeliveryTime() ? batch.withoutDeliveryTime() : batch;
         }
 
         private static Acks acks(Acks acks) {

@@ -118,7 +118,8 @@ class JobOrderAndTimeIT {
     void aTimeThatCannotBeKeptIsADeadLetterAndARedriveDropsIt() {
         Queue queue = queue("times", 1, Map.of("share.delivery.delay.ms", "0"));
         assertThat(shell.run("echo later | kq produce times --delay 30d").err())
-                .contains("No share group", "after 7 d");
+                .contains("No share group")
+                .doesNotContain("may never run");
         List<RecordHeader> noon =
                 List.of(new RecordHeader("kq.deliver.at", "noon".getBytes(UTF_8)));
         send(

@@ -83,6 +83,15 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
     }
 
     private static String reason(TopicPartition partition, Hold hold) {
+        if (hold.kind() == Hold.Kind.UNCLAIMED_JOBS) {
+            return partition
+                    + (hold.isKnown()
+                            ? " keeps all records from offset "
+                                    + hold.offset()
+                                    + " on, because no share group with delays has claimed its"
+                                    + " jobs."
+                            : " keeps all records, because they cannot be searched for jobs.");
+        }
         return partition
                 + (hold.isKnown()
                         ? " keeps all records from the unfinished job at offset "
@@ -160,6 +169,9 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
     }
 
     private Finding finding() {
+        if (groupId.isEmpty()) {
+            return unclaimedFinding();
+        }
         return switch (kind) {
             case DEAD_LETTERS_FAILING -> deadLetterFinding();
             case JOBS_AT_RISK ->
@@ -220,6 +232,22 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                         + reason,
                 impact,
                 nextSteps);
+    }
+
+    private Finding unclaimedFinding() {
+        boolean full = kind == FindingKind.JOBS_FILL_PARTITION;
+        return finding(
+                full ? "stops the producers of" : "holds back the retention or compaction of",
+                full
+                        ? "Writes are rejected at retention.bytes, because deleting the oldest"
+                                + " records would lose jobs."
+                        : "The log grows until a group claims the jobs, or you give them up.",
+                "start a worker of a group with share.delivery.delay.ms and"
+                        + " share.auto.offset.reset=earliest",
+                "to give the jobs up: kq configs --alter --topic NAME --add-config"
+                        + " share.retention.holders=none",
+                "if producers keep sending kq.deliver.at to a topic that is no queue, set its"
+                        + " share.retention.hold.ms=-1");
     }
 
     private Finding deadLetterFinding() {

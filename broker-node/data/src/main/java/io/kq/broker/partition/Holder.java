@@ -34,6 +34,19 @@ public interface Holder {
     List<Hold> onCompaction(PartitionLog log, long committedEnd);
 
     /**
+     * Whether a producer's batch can be appended at once. If not, a worker must validate it, ask
+     * again, and wait for {@link #prepare} if the result is the same. Never blocks.
+     */
+    default boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
+        return true;
+    }
+
+    /** Stores what it needs to keep the records of such a batch. Never blocks. */
+    default CompletableFuture<Void> prepare(PartitionLeader leader) {
+        return completedFuture(null);
+    }
+
+    /**
      * Sees each batch of a producer before it is appended. Never blocks.
      *
      * @throws RejectedException LIMIT_EXCEEDED: the partition is full of held records

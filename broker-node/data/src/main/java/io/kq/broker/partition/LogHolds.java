@@ -39,6 +39,24 @@ public final class LogHolds {
         holders.add(holder);
     }
 
+    /** {@link Holder#isPrepared} */
+    public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
+        for (Holder holder : holders) {
+            if (!holder.isPrepared(leader, batch)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** {@link Holder#prepare} */
+    public CompletableFuture<Void> prepare(PartitionLeader leader) {
+        return CompletableFuture.allOf(
+                holders.stream()
+                        .map(holder -> holder.prepare(leader))
+                        .toArray(CompletableFuture[]::new));
+    }
+
     /** {@link Holder#admit} */
     public void admit(PartitionLeader leader, BatchBytes batch) {
         for (Holder holder : holders) {

@@ -52,9 +52,9 @@ final class CompactionHolds {
     /**
      * May block on the disk.
      *
-     * @param awaitsGroups as {@link HoldPolicy#awaitsGroups}
+     * @param unclaimed whether the topic has jobs that must stay even if no group reads them
      */
-    List<Hold> of(PartitionLog log, long committedEnd, HoldPolicy policy, boolean awaitsGroups) {
+    List<Hold> of(PartitionLog log, long committedEnd, HoldPolicy policy, boolean unclaimed) {
         TopicIdPartition id = log.partition();
         Lookup lookup = lookups.get(id);
         if (lookup == null || lookup.result().isDone()) {
@@ -68,7 +68,7 @@ final class CompactionHolds {
         Known known = lookup.result().getNow(lookup.before());
         if (known.holds().isEmpty()) {
             return List.of(
-                    awaitsGroups
+                    unclaimed && known.committedEnd() > 0
                             ? new Hold(Hold.Kind.UNCLAIMED_JOBS, "", 0)
                             : new Hold(Hold.Kind.UNCHECKED, "", known.committedEnd()));
         }

@@ -64,6 +64,17 @@ public record HoldPolicy(
     }
 
     /**
+     * Whether unclaimed jobs stay until a group or an operator takes them over, and not only for
+     * {@link UnclaimedJobs#WORKER_WAIT}. A standby cannot be released by itself, so it keeps only
+     * those that are unclaimed at its source too.
+     */
+    boolean keepsUnclaimed(TopicImage topic) {
+        return strict
+                && !QueueHolds.hasDeadLetters(topic)
+                && (!topic.isReadOnly() || (stored.isPresent() && groups().isEmpty()));
+    }
+
+    /**
      * Whether a copy still waits for the groups of its original. Any record may be their job,
      * because a group's own delay needs no header.
      */
@@ -74,6 +85,7 @@ public record HoldPolicy(
                         topic.mirror().map(MirroredTopic::sinceMillis).orElse(0L));
         return inherited
                 && !groups().isEmpty()
-                && nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis();
+                && (keepsUnclaimed(topic)
+                        || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
     }
 }

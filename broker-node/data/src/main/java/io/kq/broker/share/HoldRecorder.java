@@ -64,6 +64,11 @@ final class HoldRecorder {
         }
     }
 
+    /** Completes when the topic records that it has jobs. */
+    CompletableFuture<Void> recordJob(UUID topicId) {
+        return groups.find().thenCompose(lookup -> store(topicId, lookup, true));
+    }
+
     void recordAll() {
         var unused =
                 groups.find()
@@ -110,24 +115,23 @@ final class HoldRecorder {
                                         .isPresent());
         return CompletableFuture.allOf(
                 image.topics().values().stream()
-                        .map(topic -> store(topic, lookup))
+                        .map(topic -> store(topic.id(), lookup, unrecorded.contains(topic.id())))
                         .toArray(CompletableFuture[]::new));
     }
 
     /** Records at once what a check of a topic's expired records has found. */
     void update(UUID topicId, Lookup lookup) {
         var unused =
-                completedFuture(lookup.image().topic(topicId))
-                        .thenCompose(
-                                topic ->
-                                        topic.isPresent()
-                                                ? store(topic.get(), lookup)
-                                                : completedFuture(null))
+                completedFuture(topicId)
+                        .thenCompose(id -> store(id, lookup, unrecorded.contains(id)))
                         .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
     }
 
-    private CompletableFuture<Void> store(TopicImage topic, Lookup lookup) {
-        boolean scheduled = unrecorded.contains(topic.id());
+    private CompletableFuture<Void> store(UUID topicId, Lookup lookup, boolean scheduled) {
+        TopicImage topic = lookup.image().topic(topicId).orElse(null);
+        if (topic == null) {
+            return completedFuture(null);
+        }
         Map<String, Optional<String>> changes =
                 changes(topic, lookup, scheduled, setting.getAsLong(), clock.epochMillis());
         // A value that was stored during the lookup may rest on newer responses.

@@ -20,6 +20,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
@@ -114,18 +115,51 @@ public final class QueueHolds implements Holder {
         if (state != null && !isRetry(leader.log(), batch.header())) {
             throw rejection(leader.partition(), state.hold());
         }
-        // Only clusters that use delays pay for reading the batches that need no validation.
-        if (!batch.hasDeliveryTime() && (batch.isValidated() || groups.delaying().isEmpty())) {
-            return;
+    }
+
+    /**
+     * Retention and compaction rely on the topic's record of its jobs. So under a strict policy no
+     * batch is appended unsearched, and no job before that record is committed.
+     */
+    @Override
+    public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
+        if (!batch.mayHaveDeliveryTime()) {
+            return true;
         }
         TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
-        if (topic != null
+        if (topic == null
+                || JobHolders.isHeld(HoldPolicy.storedText(topic))
+                || hasDeadLetters(topic)) {
+            return true;
+        }
+        HoldPolicy policy = policyOf(topic);
+        if (policy.strict()) {
+            return !BatchValidator.findsDeliveryTime(batch).orElse(true);
+        }
+
+        // An older cluster pays for reading unvalidated batches only if it uses delays.
+        if (policy.millis() != OFF
+                && (batch.isValidated() || !groups.delaying().isEmpty())
                 && !recorder.hasJobs(topic)
-                && !hasDeadLetters(topic)
-                && policyOf(topic).millis() != OFF
-                && BatchValidator.findsDeliveryTime(batch)) {
+                && BatchValidator.findsDeliveryTime(batch).orElse(false)) {
             recorder.onScheduledJob(topic);
         }
+        return true;
+    }
+
+    @Override
+    public CompletableFuture<Void> prepare(PartitionLeader leader) {
+        return recorder.recordJob(leader.topicId())
+                .exceptionally(
+                        failure -> {
+                            throw new RejectedException(
+                                    ErrorCode.NOT_READY,
+                                    "Topic '"
+                                            + leader.partition().topic()
+                                            + "' must record its first scheduled job in"
+                                            + " share.retention.holders, which failed: "
+                                            + Failures.rejection(failure).getMessage());
+                        });
     }
 
     /** The log acknowledges a batch that it already has. A rejection would report it as lost. */
@@ -147,9 +181,13 @@ public final class QueueHolds implements Holder {
                                 + (hold.isKnown()
                                         ? " lose the unfinished job at offset " + hold.offset()
                                         : " risk unfinished jobs")
-                                + ". Let the workers finish, raise retention.bytes, or give the"
-                                + " share group a dead-letter topic. To give the jobs up, set the"
-                                + " topic's share.retention.hold.ms to -1.")
+                                + (hold.kind() == Hold.Kind.UNCLAIMED_JOBS
+                                        ? ". Start a share group with share.delivery.delay.ms, or"
+                                                + " raise retention.bytes."
+                                        : ". Let the workers finish, raise retention.bytes, or give"
+                                                + " the share group a dead-letter topic.")
+                                + " To give the jobs up, set the topic's share.retention.hold.ms to"
+                                + " -1.")
                 .with("setting", TopicConfig.RETENTION_BYTES.key());
     }
 
@@ -254,12 +292,16 @@ public final class QueueHolds implements Holder {
     public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(log.partition().topicId()).orElse(null);
-        if (topic == null || holdMillis(topic.id()) <= 0) {
+        if (topic == null || holdMillis(topic.id()) == OFF) {
             return List.of();
         }
         HoldPolicy policy = policyOf(topic);
-        boolean awaitsGroups = policy.awaitsGroups(topic, image, environment.clock().epochMillis());
-        return compaction.of(log, committedEnd, policy, awaitsGroups);
+        boolean unclaimed =
+                policy.awaitsGroups(topic, image, environment.clock().epochMillis())
+                        || (policy.keepsUnclaimed(topic) && recorder.hasJobs(topic));
+        return policy.millis() == 0 && !policy.strict()
+                ? List.of()
+                : compaction.of(log, committedEnd, policy, unclaimed);
     }
 
     /** For the topic's producers, from any node. */
@@ -272,7 +314,11 @@ public final class QueueHolds implements Holder {
                             boolean hasGroup = !readers.isEmpty();
                             JobLifetime lifetime =
                                     JobLifetime.of(
-                                            topic, settings, hasGroup ? policy : HoldPolicy.OFF);
+                                            topic,
+                                            settings,
+                                            hasGroup || policy.keepsUnclaimed(topic)
+                                                    ? policy
+                                                    : HoldPolicy.OFF);
                             boolean unlimited =
                                     lifetime.strict()
                                             && readers.stream()

@@ -136,7 +136,7 @@ final class RetentionHolds {
             return completedFuture(unclaimedFrom(logStart));
         }
         boolean hasJobs = recorder.hasJobs(topic);
-        // Records of earlier releases were not inspected on append, nor is every gRPC batch.
+        // Earlier releases did not search batches on append, and a copy may have their records.
         boolean mayHaveJobs =
                 HoldPolicy.storedText(topic).isEmpty()
                         && groups.delaying().stream()
@@ -145,11 +145,10 @@ final class RetentionHolds {
             return completedFuture(unclaimedFrom(Hold.NO_RECORD));
         }
 
-        // Without any group with delays, a stray header must not stop a topic's producers.
-        boolean resistsLimits = policy.strict() && !groups.delaying().isEmpty();
-        long from = Math.max(searchedEnd, resistsLimits ? logStart : expiry.forcedEnd());
+        long from = Math.max(searchedEnd, policy.strict() ? logStart : expiry.forcedEnd());
+        boolean strict = policy.keepsUnclaimed(topic) && hasJobs;
         Previews log = new LogPreviews(leader, groups.rules(""), partitions.host().disk());
-        return new UnclaimedJobs(log, partitions.host().environment(), expiry.end())
+        return new UnclaimedJobs(log, partitions.host().environment(), expiry.end(), strict)
                 .firstOffset(from, !hasJobs)
                 .thenApply(
                         offset -> {

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.kq.broker.partition.core.share.Preview;
+import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,10 +13,11 @@ import java.util.concurrent.CompletableFuture;
  * Looks for scheduled jobs among the expired records of a partition that no group reads yet.
  *
  * @param end of the expired records
+ * @param strict as {@link HoldPolicy#keepsUnclaimed}
  */
-record UnclaimedJobs(Previews log, ShareEnvironment environment, long end) {
+record UnclaimedJobs(Previews log, ShareEnvironment environment, long end, boolean strict) {
 
-    /** How long after its time a job waits for a group to read its topic. */
+    /** How long after its time a job waits for a group, unless the search is strict. */
     static final Duration WORKER_WAIT = Duration.ofDays(7);
 
     private static final int SAMPLE_READS = 16;
@@ -24,7 +26,8 @@ record UnclaimedJobs(Previews log, ShareEnvironment environment, long end) {
     private static final int DOWNLOAD_POLLS_MAX = 300;
 
     /**
-     * Completes with the offset of the first job, or else with the end. Damaged records may go.
+     * Completes with the offset of the first job, or else with the end. Damaged records fail a
+     * strict search, and otherwise may go.
      *
      * @param sample whether to read only the first records, of a topic that is not known to have
      *     jobs
@@ -33,9 +36,20 @@ record UnclaimedJobs(Previews log, ShareEnvironment environment, long end) {
         return search(from, sample ? SAMPLE_READS : Integer.MAX_VALUE, DOWNLOAD_POLLS_MAX)
                 .exceptionallyCompose(
                         failure ->
-                                Failures.rejection(failure).code() == ErrorCode.STORAGE_FAULT
+                                !strict
+                                                && Failures.rejection(failure).code()
+                                                        == ErrorCode.STORAGE_FAULT
                                         ? completedFuture(end)
                                         : failedFuture(failure));
+    }
+
+    /** A malformed time counts, because a group would turn that job into a dead letter. */
+    private boolean isJob(long deliverAtMillis) {
+        if (strict) {
+            return deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED;
+        }
+        long oldestMillis = environment.clock().epochMillis() - WORKER_WAIT.toMillis();
+        return deliverAtMillis > Math.max(0, oldestMillis);
     }
 
     private CompletableFuture<Long> search(long offset, int readsLeft, int pollsLeft) {
@@ -48,13 +62,8 @@ record UnclaimedJobs(Previews log, ShareEnvironment environment, long end) {
         return log.read(new Preview.Request(offset, ENTRIES_PER_READ))
                 .thenCompose(
                         preview -> {
-                            long oldestMillis =
-                                    Math.max(
-                                            0,
-                                            environment.clock().epochMillis()
-                                                    - WORKER_WAIT.toMillis());
                             for (Preview.Entry record : preview.entries()) {
-                                if (record.deliverAtMillis() > oldestMillis) {
+                                if (isJob(record.deliverAtMillis())) {
                                     return completedFuture(record.offset());
                                 }
                             }

@@ -129,7 +129,8 @@ final class NodeSender implements ProduceLink.Listener {
                         partition.topic(),
                         partition.topicId(),
                         partition.queue().partition(),
-                        batch.bytes(settings.codec(), settings.isTransactional()));
+                        batch.bytes(settings.codec(), settings.isTransactional()),
+                        batch.hasDeliveryTime());
         int bytes = outgoing.bytes().remaining() + outgoing.topic().length() + headBytesMax;
         if (!gathered.isEmpty() && gatheredBytes + bytes > ProducerSettings.TRANSPORT_BYTES_MAX) {
             transmit();

@@ -9,6 +9,12 @@ import java.util.UUID;
  * @param correlationId names this attempt; the answer carries it
  * @param bytes one RecordBatch v2; the producer's, copied by the transport within the call that
  *     takes it
+ * @param hasDeliveryTime whether one of its records is a scheduled job
  */
 public record OutgoingBatch(
-        long correlationId, String topic, UUID topicId, int partition, ByteBuffer bytes) {}
+        long correlationId,
+        String topic,
+        UUID topicId,
+        int partition,
+        ByteBuffer bytes,
+        boolean hasDeliveryTime) {}

@@ -2,6 +2,7 @@ package io.kq.client.batch;
 
 import io.kq.client.batch.memory.BufferBudget;
 import io.kq.client.batch.memory.BuilderPool;
+import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
@@ -26,6 +27,7 @@ final class ProducerBatch {
     private final long createdNanos;
     private final List<SendCallback> callbacks = new ArrayList<>();
     private long reservedBytes;
+    private boolean hasDeliveryTime;
 
     private @Nullable ByteBuffer bytes;
 
@@ -79,6 +81,13 @@ final class ProducerBatch {
         builder.append(timestampMillis, key, value, headers);
         callbacks.add(callback);
         reservedBytes += reserved;
+        for (int i = 0; i < headers.size(); i++) {
+            hasDeliveryTime |= headers.get(i).key().equals(DeliveryTime.HEADER);
+        }
+    }
+
+    boolean hasDeliveryTime() {
+        return hasDeliveryTime;
     }
 
     int sizeBytes() {

@@ -78,6 +78,7 @@ public final class ProduceStreams implements ProduceLinks {
                         .setTopicId(topicId)
                         .setTimeoutMs(timeoutMillis)
                         .setTransactionalId(transactionalId)
+                        .setNoDeliveryTime(!batch.hasDeliveryTime())
                         .build();
         return OutgoingProduce.Entry.packed(head, batch.bytes());
     }

@@ -324,7 +324,8 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
                                 each.topic(),
                                 each.topicId(),
                                 each.partition(),
-                                copy));
+                                copy,
+                                each.hasDeliveryTime()));
             }
             inOrder(
                     () -> {

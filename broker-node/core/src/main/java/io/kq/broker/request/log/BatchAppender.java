@@ -87,7 +87,13 @@ public final class BatchAppender {
             route.hold(append, gate);
             return;
         }
-        add(leader, append, leader.validator().validateIfNeeded(append.batch(), turn.nowMillis()));
+        BatchBytes stored = leader.validator().validateIfNeeded(append.batch(), turn.nowMillis());
+        if (leader.reads().holds().isPrepared(leader, stored)) {
+            add(leader, append, stored);
+        } else {
+            flush();
+            route.hold(append, gate);
+        }
     }
 
     /**

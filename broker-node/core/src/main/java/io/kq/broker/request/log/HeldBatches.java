@@ -103,7 +103,6 @@ final class HeldBatches {
                         .validator()
                         .validate(held.append().batch(), resources.clock().epochMillis());
         return resources
-                .gate()
                 .admit(held.leader(), stored)
                 .thenRun(
                         () -> {

@@ -1,13 +1,17 @@
 package io.kq.broker.request.log;
 
 import io.kq.broker.fetch.PartitionReads;
+import io.kq.broker.partition.LogHolds;
+import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Clock;
+import java.util.concurrent.CompletableFuture;
 
 /** The node-wide dependencies that the operations of this package share. */
 record LogResources(
@@ -17,6 +21,19 @@ record LogResources(
         LogTraffic traffic,
         Clock clock,
         SchemaGate gate) {
+
+    /**
+     * Completes on a worker once the schema rules and the holders allow the append of a validated
+     * batch. Call it on a worker.
+     */
+    CompletableFuture<?> admit(PartitionLeader leader, BatchBytes batch) {
+        LogHolds holds = leader.reads().holds();
+        CompletableFuture<?> checked = gate.admit(leader, batch);
+        return holds.isPrepared(leader, batch)
+                ? checked
+                : checked.thenCompose(valid -> holds.prepare(leader))
+                        .thenRunAsync(() -> {}, gate::execute);
+    }
 
     /**
      * Checks that {@code metadata.version} allows transactions. An older node would replicate

@@ -149,7 +149,9 @@ public final class ProducePipeline {
                             ? Optional.empty()
                             : leader.validator()
                                     .validateIfSmall(append.batch(), appender.nowMillis());
-            if (stored.isEmpty() || !resources.gate().passes(leader, stored.get())) {
+            if (stored.isEmpty()
+                    || !resources.gate().passes(leader, stored.get())
+                    || !leader.reads().holds().isPrepared(leader, stored.get())) {
                 return new Deferred(request, leader, append);
             }
             appender.add(leader, append, stored.get());
@@ -189,7 +191,6 @@ public final class ProducePipeline {
                         .validator()
                         .validate(append.batch(), resources.clock().epochMillis());
         return resources
-                .gate()
                 .admit(deferred.leader(), stored)
                 .thenRun(
                         () -> {

@@ -122,6 +122,7 @@ final class ProduceForward {
         }
         BatchBytes packed = entry.packed();
         if (packed != null) {
+            head.setNoDeliveryTime(!packed.mayHaveDeliveryTime());
             return OutgoingProduce.Entry.packed(head.build(), packed.toContiguous());
         }
         if (entry.plain() != null) {

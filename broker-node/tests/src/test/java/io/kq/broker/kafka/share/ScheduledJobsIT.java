@@ -3,8 +3,11 @@ package io.kq.broker.kafka.share;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.kq.broker.kafka.share.JobWorkers.Client;
 import io.kq.broker.kafka.testing.KafkaCluster;
+import io.kq.broker.rpc.PackedProduce;
 import io.kq.broker.share.QueueHolds;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
@@ -12,6 +15,10 @@ import io.kq.client.KqProducer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.SchedulingLimits;
+import io.kq.protocol.DeliveryTime;
+import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
@@ -116,6 +123,8 @@ class ScheduledJobsIT {
                                 .create(1, TIERED, SMALL_SEGMENTS, "retention.ms=100")
                                 .subscribe());
         List<JobQueue> queues = new ArrayList<>(expiring);
+        queues.add(
+                queue("compacted-no-worker").create(1, "cleanup.policy=compact", SMALL_SEGMENTS));
         queues.add(
                 queue("compacted").create(1, "cleanup.policy=compact", SMALL_SEGMENTS).subscribe());
         for (JobQueue queue : queues) {
@@ -276,6 +285,87 @@ class ScheduledJobsIT {
 
         second.configure(topic, "share.retention.holders=none");
         eventually("the release", () -> offset(second, OffsetSpec.earliest()) == 21);
+    }
+
+    private static List<String> holdersOf(JobQueue queue) {
+        return admin.describeHolds(queue.name()).join().stream().map(hold -> hold.kind()).toList();
+    }
+
+    @Test
+    void compactionWaitsForAnUnclaimedJobUntilItIsReleased() throws Exception {
+        JobQueue queue =
+                new JobQueue(cluster, admin, "compacted-unclaimed")
+                        .create(1, "cleanup.policy=compact", SMALL_SEGMENTS);
+        send(queue, "same", inMillis(3_600_000));
+        for (int i = 0; i < 3; i++) {
+            send(queue, "same", 0);
+        }
+        eventually("the hold", () -> holdersOf(queue).equals(List.of("unclaimed_jobs")));
+        assertThat(offset(queue, OffsetSpec.forTimestamp(0))).isZero();
+
+        queue.configure(ConfigResource.topic(queue.name()), "share.retention.holders=none");
+        eventually("compaction", () -> offset(queue, OffsetSpec.forTimestamp(0)) > 0);
+    }
+
+    @Test
+    void anOverdueUnclaimedJobStopsWritesAtTheSizeLimitUntilItIsReleased() throws Exception {
+        JobQueue queue =
+                new JobQueue(cluster, admin, "overdue")
+                        .create(1, SMALL_SEGMENTS, "retention.bytes=8000");
+        assertThat(admin.shareGroups().schedulingLimits(queue.name()).join())
+                .isEqualTo(new SchedulingLimits(Optional.empty(), false, false, false));
+        send(queue, "reminder", inMillis(-Duration.ofDays(30).toMillis()));
+        eventually("a rejected write", () -> !isAccepted(queue));
+        assertThat(offset(queue, OffsetSpec.earliest())).isZero();
+        eventually(
+                "the warning with its remedy",
+                () ->
+                        admin.healthReport().join().findings().stream()
+                                .anyMatch(
+                                        finding ->
+                                                finding.code().equals("jobs_fill_partition")
+                                                        && finding.toString()
+                                                                .contains(
+                                                                        "share.retention.holders=none")));
+
+        queue.configure(ConfigResource.topic(queue.name()), "share.retention.holders=none");
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) > 0);
+        eventually("an accepted write", () -> isAccepted(queue));
+    }
+
+    /** The large batches are too large to decompress on an event loop. */
+    @ParameterizedTest
+    @ValueSource(ints = {LARGE, 2_000_000})
+    void aTopicRecordsAJobFromAGrpcStubBeforeItIsAcknowledged(int valueBytes) {
+        String topic = new JobQueue(cluster, admin, "stub-" + valueBytes).create(1).name();
+        ManagedChannel channel =
+                ManagedChannelBuilder.forTarget(cluster.bootstrapServers()).usePlaintext().build();
+        try {
+            for (String header : List.of("other", DeliveryTime.HEADER)) {
+                RecordBatchBuilder batch = new RecordBatchBuilder(0);
+                byte[] time = DeliveryTime.format(inMillis(3_600_000));
+                batch.append(
+                        inMillis(0),
+                        null,
+                        new byte[valueBytes],
+                        List.of(new BatchRecord.Header(header, time)));
+                PackedProduce.send(
+                                channel,
+                                new io.kq.protocol.TopicPartition(topic, 0),
+                                batch.build(CompressionCodec.GZIP),
+                                Duration.ofSeconds(30))
+                        .join();
+
+                assertThat(
+                                admin.describeConfigs(ConfigResource.topic(topic))
+                                        .join()
+                                        .toString()
+                                        .contains("origin="))
+                        .isEqualTo(header.equals(DeliveryTime.HEADER));
+            }
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @ParameterizedTest
