@@ -5,9 +5,9 @@
 FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY . .
-# -Dfast skips the class archives, which fit only the Java that builds them. dist.skip=false keeps the bill of materials.
+# -Dfast skips the class archives, which fit only the Java that builds them. sbom.skip=false adds the bill of materials.
 RUN --mount=type=cache,target=/root/.m2 \
-    mvn -B -ntp -Dfast -Ddist.skip=false -Dmaven.test.skip -pl deploy -am package \
+    mvn -B -ntp -Dfast -Dsbom.skip=false -Dmaven.test.skip -pl deploy -am package \
     && bash deploy/container/stage.sh deploy/target/kq-*/ /image \
     && chown -R 10001:10001 /image/var/lib/kq /image/var/lib/kafka /image/bitnami
 

@@ -83,13 +83,17 @@
     <test.jvm.options/>
     <test.timeout>15m</test.timeout>
     <junit.properties>${maven.multiModuleProjectDirectory}/.mvn/junit.properties</junit.properties>
-    <!-- 1 in modules whose unit tests end before the optimizing compiler pays. -->
-    <unit.test.jit.level>4</unit.test.jit.level>
+    <!-- The tests' output goes to target/*-reports. FailurePrinter and the summary of each module show the failures. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <hide.test.classes>true</hide.test.classes>
 
     <!-- What plain `mvn verify` leaves to .ci/run. The profile `slow` runs everything. -->
-    <excluded.tags>slow,rotation</excluded.tags>
+    <excluded.tags>heavy,slow,rotation</excluded.tags>
     <integration.tags>smoke</integration.tags>
     <fewer.seeds>true</fewer.seeds>
+    <sbom.skip>true</sbom.skip>
+    <!-- The optimizing compiler pays only with all seeds. Modules in which it never does set 1 themselves. -->
+    <unit.test.jit.level>1</unit.test.jit.level>
     <!-- They pay only if tests start many nodes. ./kq makes them by itself, beside the first command. -->
     <class.archives>false</class.archives>
   </properties>
@@ -237,8 +241,11 @@
           <includes><include>**/*Test</include></includes>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <systemPropertiesFile>${junit.properties}</systemPropertiesFile>
+          <statelessTestsetInfoReporter><disable>${hide.test.classes}</disable></statelessTestsetInfoReporter>
           <systemPropertyVariables>
             <kq.quick>${fewer.seeds}</kq.quick>
+            <kq.test.redirected>${maven.test.redirectTestOutputToFile}</kq.test.redirected>
+            <kq.test.reports>${project.build.directory}/surefire-reports</kq.test.reports>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
@@ -254,8 +261,11 @@
           <groups>${integration.tags}</groups>
           <excludedGroups>${excluded.tags}</excludedGroups>
           <systemPropertiesFile>${junit.properties}</systemPropertiesFile>
+          <statelessTestsetInfoReporter><disable>${hide.test.classes}</disable></statelessTestsetInfoReporter>
           <systemPropertyVariables>
             <kq.quick>${fewer.seeds}</kq.quick>
+            <kq.test.redirected>${maven.test.redirectTestOutputToFile}</kq.test.redirected>
+            <kq.test.reports>${project.build.directory}/failsafe-reports</kq.test.reports>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
@@ -361,18 +371,33 @@
       </build>
     </profile>
     <profile>
+      <!-- The `mvn verify` of .ci/run, whose jobs run the remaining tests. -->
+      <id>heavy</id>
+      <properties>
+        <excluded.tags>slow,rotation</excluded.tags>
+        <integration.tags>smoke,heavy</integration.tags>
+        <fewer.seeds>false</fewer.seeds>
+        <sbom.skip>${fast}</sbom.skip>
+        <unit.test.jit.level>4</unit.test.jit.level>
+        <hide.test.classes>false</hide.test.classes>
+      </properties>
+    </profile>
+    <profile>
       <!-- All tests, also those that take long or need more than a JDK. -->
       <id>slow</id>
       <properties>
         <excluded.tags/>
         <integration.tags/>
         <fewer.seeds>false</fewer.seeds>
+        <sbom.skip>${fast}</sbom.skip>
+        <unit.test.jit.level>4</unit.test.jit.level>
         <class.archives>true</class.archives>
       </properties>
     </profile>
     <profile>
-      <!-- Adds the sources and Javadoc jars. -->
+      <!-- Adds the bill of materials, and the sources and Javadoc jars. -->
       <id>release</id>
+      <properties><sbom.skip>false</sbom.skip></properties>
       <build>
         <plugins>
           <plugin>
@@ -403,19 +428,33 @@
       <!-- Kafka's own integration tests instead of kq's: `mvn -Pkafka-conformance -pl system-tests/kafka-conformance -am verify`. -->
       <id>kafka-conformance</id>
       <modules><module>system-tests/kafka-conformance</module></modules>
-      <properties><skipTests>true</skipTests><integration.tags/></properties>
+      <properties><skipTests>true</skipTests><integration.tags/><hide.test.classes>false</hide.test.classes></properties>
     </profile>
     <profile>
-      <!-- A test that -Dit.test names runs whatever its tags are, and may be a long suite. -->
+      <!-- A test that -Dit.test names runs whatever its tags are, prints its output, and may be a long suite. -->
       <id>named-tests</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><excluded.tags/><integration.tags/><fewer.seeds>false</fewer.seeds><test.timeout>7d</test.timeout></properties>
+      <properties>
+        <excluded.tags/>
+        <integration.tags/>
+        <fewer.seeds>false</fewer.seeds>
+        <test.timeout>7d</test.timeout>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <hide.test.classes>false</hide.test.classes>
+      </properties>
     </profile>
     <profile>
       <!-- The same for -Dtest, which also runs all seeds. -->
       <id>named-unit-tests</id>
       <activation><property><name>test</name></property></activation>
-      <properties><excluded.tags/><fewer.seeds>false</fewer.seeds><test.timeout>7d</test.timeout></properties>
+      <properties>
+        <excluded.tags/>
+        <fewer.seeds>false</fewer.seeds>
+        <unit.test.jit.level>4</unit.test.jit.level>
+        <test.timeout>7d</test.timeout>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <hide.test.classes>false</hide.test.classes>
+      </properties>
     </profile>
     <profile>
       <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->

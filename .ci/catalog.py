@@ -9,7 +9,9 @@ from xml.etree import ElementTree
 
 from schedule import PROCESSES_PER_WORKER, SHORT_SECONDS, WHOLE_MACHINE, Job
 
-TAGS = ("smoke", "slow", "rotation")
+# CI's `mvn verify` runs the tests with the first tags, and jobs run the others.
+MAVEN_TAGS = ("smoke", "heavy")
+TAGS = (*MAVEN_TAGS, "slow", "rotation")
 BATCH_CLASSES_MAX = 24
 JUNIT = (".ci/junit", "-Djunit.jupiter.execution.timeout.default=15m")
 
@@ -50,7 +52,7 @@ SCRIPTS = {
     "s3-server": ("all", "broker-node/features/remote-s3/with-seaweedfs.sh .ci/junit S3ServerTest"),
     "kubernetes": ("all", ".ci/in-copy deploy/k8s/test.sh"),
     "kafka-conformance": ("all", ".ci/in-copy mvn -B -ntp -Pkafka-conformance -pl :kq-kafka-conformance -am verify"),
-    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp -Dfewer.seeds=false verify"),
+    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp -Pheavy verify"),
 }
 
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.
@@ -200,7 +202,7 @@ def find_jobs(classes: list[TestClass], durations: dict[str, int]) -> list[Job]:
     for name, (tag, command) in SCRIPTS.items():
         add(name, tag, command.split(), starts_nodes=True)
     for test in classes:
-        tags = sorted(test.tags - {"smoke"})
+        tags = sorted(test.tags - set(MAVEN_TAGS))
         for tag in tags:
             name = test.name if len(tags) == 1 else f"{test.name}-{tag}"
             archive = ["--archive"] if name in ARCHIVING else []

@@ -150,7 +150,7 @@ class CatalogTest(unittest.TestCase):
             {
                 "SlowIT": "--tag slow SlowIT",
                 "MixedIT": "--tag slow MixedIT",
-                "a-b-1": "--tag !(smoke|slow|rotation) MixedIT PlainIT",
+                "a-b-1": "--tag !(smoke|heavy|slow|rotation) MixedIT PlainIT",
             },
         )
 

@@ -4,5 +4,5 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 umask 022
-mvn -B -ntp -DskipTests "$@" -pl deploy -am clean package
+mvn -B -ntp -DskipTests -Dsbom.skip=false "$@" -pl deploy -am clean package
 cat deploy/target/kq-*.sha256

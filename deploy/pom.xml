@@ -12,7 +12,7 @@
     <!-- The version that kq-mirror is compiled against, instead of the one that the parent sets for tests. -->
     <kafka.version>${kafka-messages.version}</kafka.version>
     <dist.name>kq-${project.version}</dist.name>
-    <!-- The archives, their checksums and the bill of materials: not for ./kq, which only wants to run. -->
+    <!-- The archives and their checksums: not for ./kq, which only wants to run. -->
     <dist.skip>${fast}</dist.skip>
     <dist.stage>${project.build.directory}/stage/${dist.name}</dist.stage>
   </properties>
@@ -81,7 +81,7 @@
             <phase>prepare-package</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
-              <skip>${dist.skip}</skip>
+              <skip>${sbom.skip}</skip>
               <skipAttach>true</skipAttach>
               <skipNotDeployed>false</skipNotDeployed>
               <projectType>application</projectType>

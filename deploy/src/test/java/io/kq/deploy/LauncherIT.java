@@ -308,6 +308,7 @@ class LauncherIT {
 
     /** Netty warns of this setting, as it does on a machine without a network card. */
     @Test
+    @Tag("heavy")
     void aLibrarysWarningsAreNotInTheOutputOfACommand() throws Exception {
         Map<String, String> environment =
                 Map.of(

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class ArbitrarySegmentTest {
 
-    private static final int SEEDS = Seeds.count(400);
+    private static final int SEEDS = Seeds.countCostly(400);
     private static final int BATCHES = 12;
 
     @TempDir Path temp;

@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -257,6 +258,7 @@ class CompactionTest {
     }
 
     @Test
+    @Tag("heavy")
     void aBatchWithMoreKeysThanTheMapHoldsIsCompactedInSeveralPasses() {
         for (int seed = 0; seed < 5; seed++) {
             try (TestStore test = new TestStore(temp.resolve("seed" + seed))) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class CrashSimulationTest {
 
-    private static final int SEEDS = Seeds.count(1000);
+    private static final int SEEDS = Seeds.countCostly(1000);
     private static final int CANARY_SEEDS = 300;
 
     /** Memory, where there is some: the store's own fsyncs of small files prove nothing here. */
@@ -42,6 +43,7 @@ class CrashSimulationTest {
     /** The simulation is worth something: it notices when a rule is broken. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+    @Tag("heavy")
     void detectsEachPlantedBug(CrashDisk.Canary canary) throws IOException {
         long found = 0;
         for (long seed = 1; seed <= CANARY_SEEDS && found == 0; seed++) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +83,7 @@ class RunsTest {
     }
 
     @Test
+    @Tag("heavy")
     void everyLengthOfATornRunLeavesNoTrace(@TempDir Path crashed) throws IOException {
         try (TestStore test = new TestStore(directory, files)) {
             PartitionLog log = test.open();
@@ -120,6 +122,7 @@ class RunsTest {
     }
 
     @Test
+    @Tag("heavy")
     void everyLengthOfAFollowersTornRunLeavesNoTrace(@TempDir Path crashed) throws IOException {
         List<BatchBytes> run = List.of(pushed(0, "a"), pushed(1, "b"), pushed(2, "c"));
         try (TestStore test = new TestStore(directory, files)) {

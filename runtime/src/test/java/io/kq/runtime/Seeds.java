@@ -1,9 +1,12 @@
 package io.kq.runtime;
 
-/** How many seeds a simulation runs: a fifth in plain {@code mvn verify}, and otherwise all. */
+/**
+ * How many seeds a simulation runs: at most a fifth in plain {@code mvn verify}, and otherwise all.
+ */
 public final class Seeds {
 
     private static final int QUICK_DIVISOR = 5;
+    private static final int COSTLY_DIVISOR = 50;
 
     private Seeds() {}
 
@@ -15,5 +18,10 @@ public final class Seeds {
     /** The count for this run, given that of the full run. */
     public static int count(int full) {
         return isQuick() ? Math.max(1, full / QUICK_DIVISOR) : full;
+    }
+
+    /** The same for a simulation that would take seconds with a fifth of its seeds. */
+    public static int countCostly(int full) {
+        return isQuick() ? Math.max(1, full / COSTLY_DIVISOR) : full;
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -247,6 +248,7 @@ class SchemaBudgetTest {
 
     @ParameterizedTest
     @CsvSource({"oneOf,false", "anyOf,false", "oneOf,true", "anyOf,true"})
+    @Tag("heavy")
     void aWideUnionGetsItsVerdict(String keyword, boolean byReference) {
         Function<IntFunction<String>, ParsedSchema> union =
                 branch -> {

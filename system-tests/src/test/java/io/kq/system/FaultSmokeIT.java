@@ -4,6 +4,7 @@ import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.runtime.Seeds;
 import io.kq.system.check.HistoryCheck;
 import io.kq.system.check.Verdict;
 import io.kq.system.driver.Plan;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * root: a leader is killed, stands still, cannot be reached by its followers, and is stopped in
  * good order. Then what all clients were told, and what the nodes have on their disks, is held
  * against the invariants. {@code system-tests/fault-run.sh} has many more, with a network of their
- * own.
+ * own. Plain {@code mvn verify} injects only the kill.
  */
 @Timeout(300)
 @Tag("smoke")
@@ -42,6 +43,7 @@ class FaultSmokeIT {
 
     private static final Duration BOUND = Duration.ofMinutes(1);
     private static final int NODES = 3;
+    private static final int WRITES_PER_FAULT_MIN = 250;
 
     /** Of each writer in each partition: the load should not be what this test takes time for. */
     private static final Duration PAUSE = Duration.ofMillis(50);
@@ -51,6 +53,7 @@ class FaultSmokeIT {
     private Cluster cluster;
     private Workload workload;
     private Path history;
+    private int faults;
 
     @BeforeEach
     void start() {
@@ -95,6 +98,7 @@ class FaultSmokeIT {
     }
 
     private void fault(NodeProcess victim, String text) {
+        faults++;
         workload.mark(Mark.FAULT, victim.id(), text + " of node " + victim.id());
     }
 
@@ -125,11 +129,15 @@ class FaultSmokeIT {
     @Test
     void nothingIsLostTornOrTwiceThroughFourFaults() throws IOException {
         killed(leader());
-        paused(leader());
-        cutOff(leader());
-        stopped(leader());
+        if (!Seeds.isQuick()) {
+            paused(leader());
+            cutOff(leader());
+            stopped(leader());
+        }
+        int writesMin = WRITES_PER_FAULT_MIN * faults;
+        eventually("enough writes for a verdict", () -> workload.acknowledged() >= writesMin);
         assertThat(workload.finish()).as("everything is read at the end").isTrue();
-        judge();
+        judge(writesMin);
     }
 
     private void killed(NodeProcess victim) {
@@ -169,7 +177,7 @@ class FaultSmokeIT {
         healed("it runs again");
     }
 
-    private void judge() throws IOException {
+    private void judge(int writesMin) throws IOException {
         cluster.nodes().forEach(NodeProcess::stop);
         TreeMap<Integer, Path> dumps = new TreeMap<>();
         for (NodeProcess node : cluster.nodes()) {
@@ -184,7 +192,7 @@ class FaultSmokeIT {
             Files.writeString(dump, ran.out());
             dumps.put(node.id(), dump);
         }
-        Verdict verdict = HistoryCheck.check(history, dumps, 1000);
+        Verdict verdict = HistoryCheck.check(history, dumps, writesMin);
         ByteArrayOutputStream told = new ByteArrayOutputStream();
         verdict.print(new PrintStream(told, true, UTF_8));
         String words = told.toString(UTF_8);

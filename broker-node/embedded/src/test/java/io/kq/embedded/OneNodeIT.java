@@ -42,6 +42,7 @@ class OneNodeIT {
     }
 
     @Test
+    @Tag("heavy")
     void aRestartKeepsDataAndPorts(EmbeddedKq kq) throws Exception {
         Clients.send(kq, "created-by-the-producer", "before");
         URI address = URI.create("//" + kq.address(0));
@@ -61,6 +62,7 @@ class OneNodeIT {
     }
 
     @Test
+    @Tag("heavy")
     void aNodeThatCannotStartSaysWhyAndCanBeStartedLater(EmbeddedKq kq) throws Exception {
         kq.stopNode(0);
         Path data = kq.dataDirectory(0);

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The life of a tiered topic in a shared directory, on brokers 1 and 2 with voter 0. */
-@Tag("smoke")
+@Tag("heavy")
 class TieringIT {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);

@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,6 +103,7 @@ class FollowerScatterTest {
         "500, 0, false",
         "501, 3, true"
     })
+    @Tag("heavy")
     void aDeadBrokersLeadershipsSpreadOverABoundedNumberOfPeers(
             int count, int racks, boolean ranges) {
         List<BrokerImage> brokers =

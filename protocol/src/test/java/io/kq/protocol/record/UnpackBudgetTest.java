@@ -7,6 +7,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.heap.RequestHeap;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UnpackBudgetTest {
@@ -46,6 +47,7 @@ class UnpackBudgetTest {
     }
 
     @Test
+    @Tag("heavy")
     void readersOfASmallHeapHoldAQuarterOfIt() {
         UnpackBudget small = UnpackBudget.forReading(256 * MIB, 64 * MIB);
         ByteBuffer large = zeros(30 * MIB);

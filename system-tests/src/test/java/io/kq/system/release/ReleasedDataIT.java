@@ -12,7 +12,6 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.ManualClock;
-import io.kq.runtime.Seeds;
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.EmbeddedCli;
 import io.kq.system.harness.FileTrees;
@@ -40,9 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * A node opens data that a release wrote, and every command prints at least what it printed with
  * the release. {@code system-tests/release/write-data.sh} writes the archives and describes them.
- * Plain {@code mvn verify} opens only the newest release's; CI opens all.
  */
-@Tag("smoke")
+@Tag("heavy")
 class ReleasedDataIT {
 
     @TempDir private Path directory;
@@ -52,9 +50,7 @@ class ReleasedDataIT {
     private EmbeddedCli kq;
 
     static Stream<String> releases() {
-        List<String> releases =
-                List.of("8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8");
-        return releases.stream().skip(Seeds.isQuick() ? releases.size() - 1 : 0);
+        return Stream.of("8bd07945", "69bc52e2", "183cc229", "fd154c69", "23a0b86b8");
     }
 
     static Stream<Arguments> states() {

@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PartitionRegistryTest {
@@ -376,6 +377,7 @@ class PartitionRegistryTest {
     }
 
     @Test
+    @Tag("heavy")
     void retriesOpeningALogAfterAFullDisk() {
         store.failOpens(ErrorCode.DISK_FULL);
         metadata.topic("t", Map.of(), 1);

@@ -44,6 +44,7 @@ import java.util.stream.LongStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -357,6 +358,7 @@ class ReadRoutingTest {
     }
 
     @Test
+    @Tag("heavy")
     void theWinnerOfAnUncleanElectionServesOnAFullDiskAndSavesItsMarkLater() {
         leader.push(10);
         MemoryHistory history = store.log(leader.follower().id()).history();

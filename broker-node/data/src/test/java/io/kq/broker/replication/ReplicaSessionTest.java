@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node 1 leads a partition that node 2 has a replica of, and is in sync with. */
@@ -138,6 +139,7 @@ class ReplicaSessionTest {
     }
 
     @Test
+    @Tag("heavy")
     void itsEndLeavesNobodySubscribed() {
         session.subscribe(partition, asked(1));
         session.close(() -> {});
@@ -147,6 +149,7 @@ class ReplicaSessionTest {
 
     /** Then the leader is told of a stream that is no more, by nobody but the one who asked. */
     @Test
+    @Tag("heavy")
     void itsEndWhileALeaderTakesASubscriptionLeavesNobodySubscribed() {
         store.log(partition).whenEpochsAreAsked(() -> session.close(() -> {}));
         session.subscribe(partition, asked(1));

@@ -20,7 +20,7 @@ class ShareSimulationTest {
                 only != null
                         ? LongStream.of(only)
                         : LongStream.range(
-                                0, Integer.getInteger("kq.share.seeds", Seeds.count(300)));
+                                0, Integer.getInteger("kq.share.seeds", Seeds.countCostly(300)));
         seeds.forEach(
                 seed -> {
                     try {

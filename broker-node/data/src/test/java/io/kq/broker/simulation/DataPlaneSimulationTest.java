@@ -72,7 +72,8 @@ class DataPlaneSimulationTest {
     private void runSeeds(Workload workload, int fullCount) throws IOException {
         Long replayed = Long.getLong("kq.seed");
         long first = replayed == null ? Long.getLong("kq.first", 0) : replayed;
-        int count = replayed == null ? Integer.getInteger("kq.seeds", Seeds.count(fullCount)) : 1;
+        int count =
+                replayed == null ? Integer.getInteger("kq.seeds", Seeds.countCostly(fullCount)) : 1;
         Map<Milestone, Integer> reached = new EnumMap<>(Milestone.class);
         List<Throwable> failures = new ArrayList<>();
 

@@ -36,6 +36,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -214,6 +215,7 @@ class AdminServerTest {
     }
 
     @Test
+    @Tag("heavy")
     void whatIsNoRequestOrTooLargeIsRefused() throws Exception {
         for (String nonsense :
                 List.of(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class LoggingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"logs", "100% (x86)", "%d %i", "a\\b"})
+    @Tag("heavy")
     void keepsSoManyFilesOfSuchASize(String name) throws IOException {
         directory = directory.resolve(name);
         Logger log = log(Format.TEXT, new Files(5_000, 2));

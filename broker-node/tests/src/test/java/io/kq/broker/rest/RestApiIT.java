@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The REST API of one node. Each test has subjects of its own. */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("smoke")
+@Tag("heavy")
 class RestApiIT {
 
     private static final String RECORD = "{'type':'record','name':'R','fields':[%s]}";

@@ -33,12 +33,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * One consumer that handles 5 MB/s reads more partitions than the cache of the default heap holds.
  */
+@Tag("heavy")
 class SlowReaderTest {
 
     private static final int BATCHES = 256;

@@ -9,6 +9,7 @@ import io.kq.runtime.RandomSource;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +99,7 @@ class PatternLimitsTest {
     }
 
     @Test
+    @Tag("heavy")
     void longClassOrDeepNestingDoesNotOverflowTheStack() {
         assertThat(rejection("[" + "a|".repeat(4_900) + "]")).isEmpty();
         assertThat(rejection("(".repeat(4_900) + "a" + ")".repeat(4_900)))

@@ -73,6 +73,7 @@ class RepetitionTest {
     }
 
     @Test
+    @Tag("heavy")
     void aRunningJobIsNotRepeated() {
         elect();
         assertThat(fetch(Duration.ofSeconds(1))).isEmpty();

@@ -52,6 +52,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -213,6 +214,7 @@ class ShareRequestsTest {
     }
 
     @Test
+    @Tag("heavy")
     void anExpiredLockWakesAWaitingFetch() {
         metadata.groupConfig(GROUP, "share.record.lock.duration.ms", "1000");
         produce(1);
@@ -441,6 +443,7 @@ class ShareRequestsTest {
     }
 
     @Test
+    @Tag("heavy")
     void aDeadLetterThatCannotBeWrittenIsReportedKeptAndHoldsUpNoOther() {
         metadata.groupConfig(GROUP, "errors.deadletterqueue.topic.name", "dlq.jobs");
         metadata.groupConfig(GROUP, "errors.deadletterqueue.copy.record.enable", "true");

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class S3ConnectionTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("heavy")
     void aTlsEndpointIsTrustedOnlyWithItsCa() throws Exception {
         KeyStore keys = selfSigned();
         KeyManagerFactory factory =

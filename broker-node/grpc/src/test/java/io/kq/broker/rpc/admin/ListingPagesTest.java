@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The pages of ListTopics and ListReassignments in a large cluster. */
@@ -47,6 +48,7 @@ class ListingPagesTest {
     }
 
     @Test
+    @Tag("heavy")
     void topicPagesEndAtTheirSizeLimitAndOmitNothing() {
         IntStream.range(0, 200).forEach(i -> metadata.topic("t" + i, Map.of(), new int[1_000]));
 

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What those are told who watch the metadata of a node. */
@@ -245,6 +246,7 @@ class MetadataWatchTest {
     }
 
     @Test
+    @Tag("heavy")
     void splitsALargeSnapshotAtTheClientsPaceAndSendsLaterChangesAfterIt() {
         largeTopics(30);
         Client whole = client();

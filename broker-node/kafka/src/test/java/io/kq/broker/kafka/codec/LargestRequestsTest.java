@@ -23,10 +23,12 @@ import io.kq.runtime.heap.HeapLimit;
 import io.netty.buffer.Unpooled;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request may name all that the default heap allows to exist, with the longest names. */
+@Tag("heavy")
 class LargestRequestsTest {
 
     private static final long DECODED_BYTES_MAX = HeapLimit.KAFKA_REQUEST_BYTES.of(512 << 20);

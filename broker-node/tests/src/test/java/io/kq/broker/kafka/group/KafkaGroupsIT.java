@@ -193,6 +193,7 @@ class KafkaGroupsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {EAGER, KIP_848})
+    @Tag("heavy")
     void staticMemberRestartsWithoutARebalance(String protocol) throws Exception {
         String topic = newTopic();
         try (PollingConsumer steady =
@@ -219,6 +220,7 @@ class KafkaGroupsIT {
     }
 
     @Test
+    @Tag("heavy")
     void patternPicksUpNewTopicsAndPartitions() throws Exception {
         create("logs-a");
         try (PollingConsumer consumer =
@@ -266,6 +268,7 @@ class KafkaGroupsIT {
     }
 
     @Test
+    @Tag("heavy")
     void groupKeepsItsOffsetsAcrossProtocols() throws Exception {
         String topic = newTopic();
         produce(topic, 0, "classic");

@@ -263,6 +263,7 @@ class KafkaSaslIT {
     }
 
     @Test
+    @Tag("heavy")
     void anIdleConnectionEndsWithItsTokenAndARenewedOneDoesNot() {
         try (RawKafkaClient renewed = cluster.nodes().connect();
                 RawKafkaClient idle = cluster.nodes().connect()) {

@@ -288,6 +288,7 @@ class KafkaShareIT {
     }
 
     @Test
+    @Tag("heavy")
     void acceptsAndBackoffsSurviveTheLossOfTheLeader() throws Exception {
         queue(
                 "moved",

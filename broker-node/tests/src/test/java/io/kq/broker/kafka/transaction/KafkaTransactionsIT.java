@@ -116,6 +116,7 @@ class KafkaTransactionsIT {
     }
 
     @Test
+    @Tag("heavy")
     void aTransactionThatTimesOutIsAborted() throws Exception {
         clients.createTopics(1, "timeout");
         // The timeout starts before the coordinator's fsync, and the write must end within it.
@@ -143,6 +144,7 @@ class KafkaTransactionsIT {
     }
 
     @Test
+    @Tag("heavy")
     void anOpenTransactionSurvivesARestart() throws Exception {
         clients.createTopics(1, "restart");
         try (var producer = clients.producer("restart", LONG_TIMEOUT)) {
