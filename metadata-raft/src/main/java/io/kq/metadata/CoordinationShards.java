@@ -18,7 +18,7 @@ import io.kq.metadata.raft.RatisQuorum;
 import io.kq.metadata.raft.RatisShard;
 import io.kq.metadata.raft.ShardEvents;
 import io.kq.metadata.record.AppliedEntry;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.VoterSet.Voter;
 import io.kq.metadata.shard.ShardBatch;
 import io.kq.metadata.shard.ShardImage;
@@ -121,7 +121,9 @@ final class CoordinationShards implements Coordination, AutoCloseable {
                                 () ->
                                         image.get()
                                                 .cluster()
-                                                .hasDefaultsOf(FeatureLevel.METADATA_0_6)),
+                                                .hasDefault(
+                                                        ChangedDefault
+                                                                .UNSUBSCRIBED_OFFSETS_EXPIRE)),
                         () -> image.get().cluster().metadataVersion(),
                         ClassicProtocol.STRICT);
         this.subscription = subscribe.apply(this::onUpdate);

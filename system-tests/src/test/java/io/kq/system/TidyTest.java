@@ -131,6 +131,35 @@ class TidyTest {
         assertThat(tooLong).isEmpty();
     }
 
+    /** The compiler inlines these constants, so a rule over class files would not see them. */
+    @Test
+    void onlyDeclarationsNameAReleasesLevel() throws IOException {
+        Pattern declaration =
+                Pattern.compile("FeatureLevel|ChangedDefault|DefaultChange|MetadataImage");
+        List<Path> others =
+                java("/src/main/").stream()
+                        .filter(
+                                file ->
+                                        !declaration
+                                                .matcher(file.getFileName().toString())
+                                                .lookingAt())
+                        .toList();
+        Pattern level =
+                Pattern.compile(
+                        "FeatureLevel\\.METADATA_(?!FIRST|LATEST)|hasDefaultsOf|etadataVersion(\\(\\))?"
+                            + " *[<>=]=? *\\d");
+        List<String> found = new ArrayList<>();
+        for (Path file : others) {
+            String code = Files.readString(file, UTF_8).replaceAll("Since\\(\\s*FeatureLevel", "");
+            if (level.matcher(code).find()) {
+                found.add(file.getFileName().toString());
+            }
+        }
+        assertThat(found)
+                .as("use a Capability, a ChangedDefault or ConfigKey.defaultSince")
+                .isEmpty();
+    }
+
     @Test
     void nothingIsLeftOver() throws IOException {
         assertThat(

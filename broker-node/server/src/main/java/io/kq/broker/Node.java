@@ -34,7 +34,6 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.decision.Registration;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.MinIsr;
 import io.kq.runtime.Clock;
@@ -182,15 +181,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                             retention.clusterSettings(delta.after()),
                             retention.nodeSettings(delta.after()));
                     // Last, so that a default never applies in place of a stored value.
-                    if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)) {
-                        settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
-                    }
-                    if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4)) {
-                        settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_4);
-                    }
-                    if (delta.after().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5)) {
-                        settings.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_5);
-                    }
+                    settings.addDefaults(KeyCatalog.changedDefaultsOf(delta.after().cluster()));
                 });
     }
 

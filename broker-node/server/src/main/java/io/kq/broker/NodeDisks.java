@@ -19,7 +19,7 @@ import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.controller.DiskReport.Condition;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.rpc.netty.ConnectionCutoff;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.Threads;
@@ -101,7 +101,8 @@ final class NodeDisks implements DiskWatch.Host {
                 node.quorum().get().map(MetadataQuorum::diskReports).orElse(List.of());
         // The scripts of an older cluster do not expect the warning until it opts in.
         boolean warnsOfSlow =
-                rules().demotesSlow() || image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5);
+                rules().demotesSlow()
+                        || image().cluster().hasDefault(ChangedDefault.SLOW_DISK_FINDING);
         Map<String, Duration> slow = warnsOfSlow ? watch.slowLatencies() : Map.of();
         return report.withFindings(DiskFindings.ofReports(reports, image()))
                 .withFindings(DiskFindings.ofSlow(node.nodeId(), slow))

@@ -3,7 +3,7 @@ package io.kq.broker;
 import io.kq.broker.config.TopicDefaultKeys;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.StaticRetention;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.config.TopicConfig;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ record NodeRetention(int nodeId, StaticRetention own) {
     /** The dynamic settings of all brokers, over the longest static retention. */
     Map<String, String> clusterSettings(MetadataImage image) {
         Map<String, String> settings = new HashMap<>();
-        if (image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4)) {
+        if (image.cluster().hasDefault(ChangedDefault.LONGEST_RETENTION)) {
             Map<Integer, StaticRetention> others = StaticRetention.byBroker(image);
             others.remove(nodeId);
             settings.putAll(

@@ -2,7 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
@@ -34,12 +34,12 @@ final class RegistrationRefusal {
         // A controller of an older version does not know the role, and reports an invalid request.
         boolean tooOld =
                 config.controllerOnly()
-                        && image.cluster().metadataVersion() < FeatureLevel.METADATA_SCALE;
+                        && !image.cluster().supports(Capability.CONTROLLER_ONLY_NODES);
         if (tooOld || refusal.code() == ErrorCode.UPGRADE_NEEDED) {
             return StartRefusedException.failed(
                     ErrorCode.UPGRADE_NEEDED.name(),
                     "process.roles=controller needs metadata.version "
-                            + FeatureLevel.METADATA_SCALE
+                            + Capability.CONTROLLER_ONLY_NODES.level()
                             + ", which the cluster has not reached",
                     "upgrade all nodes with their previous process.roles, then run kq cluster"
                             + " upgrade");

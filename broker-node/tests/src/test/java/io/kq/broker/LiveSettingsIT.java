@@ -14,7 +14,6 @@ import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.GroupKeys;
 import io.kq.broker.config.KeyCatalog;
 import io.kq.broker.config.NodeKeys;
-import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.config.TopicKeys;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.config.BrokerSynonyms;
@@ -149,8 +148,7 @@ class LiveSettingsIT {
                 .filter(key -> !key.name().matches("(balancer|log.scrub|remote.backup)\\..*"))
                 .filter(key -> !key.name().matches("disk.(stall|slow)\\..*"))
                 .filter(key -> !BrokerSynonyms.NAMES.containsValue(key.name()))
-                .filter(key -> !KeyCatalog.DEFAULTS_SINCE_0_3.containsKey(key))
-                .filter(key -> !key.equals(ShareGroupKeys.RETENTION_HOLD))
+                .filter(key -> key.defaultChange().isEmpty())
                 .filter(key -> !key.equals(GroupKeys.CONSUMER_ENABLED))
                 .filter(key -> !key.equals(GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL));
     }

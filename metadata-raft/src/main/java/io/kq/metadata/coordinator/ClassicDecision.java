@@ -19,7 +19,7 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.GroupMember;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.shard.ClassicRecords;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.GroupRecords;
@@ -74,10 +74,8 @@ final class ClassicDecision {
     }
 
     Decided<Effect> join(JoinRequest request, boolean mayAddPending, Consumer<JoinResponse> reply) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_KAFKA,
-                decisions.metadataVersion(),
-                "The classic group protocol");
+        Capability.CLASSIC_GROUPS.require(
+                decisions.metadataVersion(), "The classic group protocol");
         return isMixed()
                 ? of(mixed().join(input, request, mayAddPending), reply)
                 : of(decisions.classic().join(input, request, mayAddPending, reply));

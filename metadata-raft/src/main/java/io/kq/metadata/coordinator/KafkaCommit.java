@@ -10,7 +10,7 @@ import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.ShareGroup;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.ShardImage;
@@ -88,7 +88,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
     List<ShardRecord> creation(ShardImage image, long nowMillis) {
         GroupDecisions.requireRoom(image, groupId);
         decisions.requireMemory(image);
-        if (decisions.metadataVersion() < FeatureLevel.METADATA_KAFKA) {
+        if (!Capability.CLASSIC_GROUPS.isSupportedAt(decisions.metadataVersion())) {
             return List.of();
         }
         ClassicGroup.Status empty = ClassicGroup.empty(groupId, 0).status();

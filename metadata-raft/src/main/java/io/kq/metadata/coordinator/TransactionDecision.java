@@ -1,6 +1,6 @@
 package io.kq.metadata.coordinator;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.shard.ShardImage;
 import io.kq.metadata.shard.ShardRecord;
 import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
@@ -62,8 +62,7 @@ record TransactionDecision(
 
     @Override
     public Decided<Result> decide(ShardImage image, long nowMillis) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_TRANSACTIONS, limits.metadataVersion(), "A transaction");
+        Capability.TRANSACTIONS.require(limits.metadataVersion(), "A transaction");
         Optional<Transaction> stored = image.transactions().get(id);
         Optional<Transaction> known = stored.map(completion);
         Transition transition;

@@ -5,7 +5,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.BalancerRun;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
@@ -30,8 +30,7 @@ public final class BalanceDecisions {
      * @throws RejectedException UPGRADE_NEEDED
      */
     public static void requireLevel(MetadataImage image) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_SCALE, image.cluster().metadataVersion(), "The balancer");
+        Capability.BALANCER.require(image.cluster().metadataVersion(), "The balancer");
     }
 
     static Decision<Integer> control(BalanceCommand command, MetadataImage image, Turn turn) {
@@ -129,7 +128,7 @@ public final class BalanceDecisions {
      * which is why the balancer is opt-in after an upgrade.
      */
     static Optional<MetadataRecord> pins(UUID topicId, IntStream partitions, MetadataImage image) {
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_SCALE) {
+        if (!image.cluster().supports(Capability.BALANCER)) {
             return Optional.empty();
         }
         List<Integer> added =

@@ -12,7 +12,7 @@ import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.Demotion;
 import io.kq.metadata.placement.LeaderElectionPolicy;
 import io.kq.metadata.placement.ReplicaRules;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerDemotionChanged;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
@@ -231,7 +231,7 @@ public final class BrokerDecisions {
                         .toList();
         long demoted =
                 sameRole.stream().filter(other -> other.demoted() && !other.fenced()).count();
-        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5
+        return image.cluster().supports(Capability.DISK_DEMOTION)
                 && demoted < Math.max(1, sameRole.size() / 3);
     }
 

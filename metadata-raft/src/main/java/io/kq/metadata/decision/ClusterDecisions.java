@@ -7,6 +7,7 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.BalancerPolicy;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
@@ -117,7 +118,8 @@ public final class ClusterDecisions {
             supported = Math.min(supported, reader.versionMax());
         }
         int currentLevel = image.cluster().metadataVersion();
-        if (currentLevel < FeatureLevel.METADATA_0_3 && supported >= FeatureLevel.METADATA_0_3) {
+        if (!Capability.LOG_HISTORIES.isSupportedAt(currentLevel)
+                && Capability.LOG_HISTORIES.isSupportedAt(supported)) {
             image.topics().values().forEach(ClusterDecisions::requireLogsCompared);
         }
         return Math.max(supported, currentLevel);
@@ -137,7 +139,7 @@ public final class ClusterDecisions {
                                 + new TopicPartition(topic.name(), i)
                                 + " has no leader after unclean restarts, and needs one before"
                                 + " metadata.version "
-                                + FeatureLevel.METADATA_0_3);
+                                + Capability.LOG_HISTORIES.level());
             }
         }
     }

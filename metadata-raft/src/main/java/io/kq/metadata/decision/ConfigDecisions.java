@@ -6,7 +6,7 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
@@ -185,7 +185,7 @@ public final class ConfigDecisions {
                 image.brokerConfigs()
                         .of(BrokerConfigChanged.CONTROLLER_STATIC)
                         .getOrDefault(MinIsr.KEY, Integer.toString(MinIsr.NO_DEFAULT));
-        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3
+        return image.cluster().supports(Capability.TOPIC_DEFAULTS)
                 && !stored.equals(Integer.toString(value));
     }
 

@@ -2,7 +2,7 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.BrokerSynonyms;
@@ -32,13 +32,13 @@ final class ConfigLevels {
                     TopicConfig.LEADER_REPLICATION_THROTTLED_REPLICAS,
                     TopicConfig.FOLLOWER_REPLICATION_THROTTLED_REPLICAS);
 
-    private static final Set<TopicConfig> ADDED_AT_LEVEL_9 =
+    private static final Set<TopicConfig> ADDED_BY_KAFKA_4_4 =
             Set.of(
                     TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES,
                     TopicConfig.REMOTE_COPY_LAG_MS,
                     TopicConfig.REMOTE_COPY_LAG_BYTES);
 
-    private static final Set<TopicConfig> ADDED_AT_LEVEL_10 =
+    private static final Set<TopicConfig> JOB_HOLDS =
             Set.of(TopicConfig.SHARE_RETENTION_HOLD_MS, TopicConfig.SHARE_RETENTION_HOLDERS);
 
     /** The topic config that gives the range, by the name of the broker setting. */
@@ -60,25 +60,26 @@ final class ConfigLevels {
         TopicConfig config = TopicConfig.require(key);
         requireRangeOfEarlierVersions(config, key, value, image);
         if (config == TopicConfig.DEAD_LETTER_ENABLE) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_3, image.cluster().metadataVersion(), key);
+            Capability.SHARE_GROUPS.require(image.cluster().metadataVersion(), key);
         }
         if (config == TopicConfig.REMOTE_BACKUP_ENABLE) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_4, image.cluster().metadataVersion(), key);
+            Capability.CONTINUOUS_BACKUP.require(image.cluster().metadataVersion(), key);
         }
-        if (ADDED_AT_LEVEL_9.contains(config)) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_5, image.cluster().metadataVersion(), key);
+        if (ADDED_BY_KAFKA_4_4.contains(config)) {
+            Capability.KAFKA_4_4_TOPIC_CONFIGS.require(image.cluster().metadataVersion(), key);
         }
-        if (ADDED_AT_LEVEL_10.contains(config)) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_6, image.cluster().metadataVersion(), key);
+        if (JOB_HOLDS.contains(config)) {
+            Capability.RECORDED_JOB_HOLDS.require(image.cluster().metadataVersion(), key);
         }
         if (SchemaRules.CONFIGS.contains(config)) {
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_SCHEMAS, image.cluster().metadataVersion(), key);
+            Capability.SCHEMA_REGISTRY.require(image.cluster().metadataVersion(), key);
         }
         if (config == TopicConfig.MAX_MESSAGE_BYTES
-                ? !MessageLimits.isOrdinaryBatchLimit(Long.parseLong(value))
-                : FIXED_AT_LEVEL_2.contains(config) && !value.equals(config.defaultValue())) {
-            require(key, value, image);
+                && !MessageLimits.isOrdinaryBatchLimit(Long.parseLong(value))) {
+            require(Capability.LARGE_BATCHES, key, value, image);
+        }
+        if (FIXED_AT_LEVEL_2.contains(config) && !value.equals(config.defaultValue())) {
+            require(Capability.KAFKA_TOPIC_CONFIGS, key, value, image);
         }
     }
 
@@ -89,30 +90,28 @@ final class ConfigLevels {
      */
     static void requireForBroker(String key, String value, MetadataImage image) {
         if (BrokerSynonyms.NAMES.containsValue(key)) {
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_0_3,
-                    image.cluster().metadataVersion(),
-                    "The broker setting " + key);
+            Capability.TOPIC_DEFAULTS.require(
+                    image.cluster().metadataVersion(), "The broker setting " + key);
         }
         if (key.equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key())) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_6, image.cluster().metadataVersion(), key);
+            Capability.DYNAMIC_DECOMPRESSION_LIMIT.require(image.cluster().metadataVersion(), key);
         }
         if (key.equals(TierMode.BACKUP_SETTING)) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_4, image.cluster().metadataVersion(), key);
+            Capability.CONTINUOUS_BACKUP.require(image.cluster().metadataVersion(), key);
         }
         if (key.equals(BackupSettings.KEEP_DELETED) || key.equals(BackupSettings.COMPACTION_WAIT)) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_5, image.cluster().metadataVersion(), key);
+            Capability.BACKUP_SETTINGS.require(image.cluster().metadataVersion(), key);
         }
         TopicConfig sized = SIZES_WIDENED_AT_LEVEL_7.get(key);
         if (sized != null) {
             requireRangeOfEarlierVersions(sized, key, value, image);
         }
         if (key.equals(TopicConfig.MAX_MESSAGE_BYTES.key()) && !isOrdinarySize(value)) {
-            require(key, value, image);
+            require(Capability.LARGE_BATCHES, key, value, image);
         }
         if (key.equals(TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE.key())
                 && Boolean.parseBoolean(value)) {
-            require(key, value, image);
+            require(Capability.UNCLEAN_ELECTIONS, key, value, image);
         }
     }
 
@@ -129,10 +128,8 @@ final class ConfigLevels {
             outside = true;
         }
         if (outside) {
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_0_3,
-                    image.cluster().metadataVersion(),
-                    key + "=" + value);
+            Capability.WIDER_SIZE_RANGES.require(
+                    image.cluster().metadataVersion(), key + "=" + value);
         }
     }
 
@@ -144,8 +141,7 @@ final class ConfigLevels {
         }
     }
 
-    private static void require(String key, String value, MetadataImage image) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_KAFKA, image.cluster().metadataVersion(), key + "=" + value);
+    private static void require(Capability needed, String key, String value, MetadataImage image) {
+        needed.require(image.cluster().metadataVersion(), key + "=" + value);
     }
 }

@@ -1,7 +1,7 @@
 package io.kq.metadata.decision;
 
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
@@ -20,10 +20,8 @@ final class ControllerRole {
      * @throws RejectedException UPGRADE_NEEDED, or BROKER_IN_USE if replicas are assigned to it
      */
     static void checkRegistration(int nodeId, MetadataImage image) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_SCALE,
-                image.cluster().metadataVersion(),
-                "A controller-only node");
+        Capability.CONTROLLER_ONLY_NODES.require(
+                image.cluster().metadataVersion(), "A controller-only node");
         int replicas = image.summary().load(nodeId).replicas();
         if (replicas > 0) {
             throw new RejectedException(

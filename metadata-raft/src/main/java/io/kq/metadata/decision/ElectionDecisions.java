@@ -11,7 +11,7 @@ import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.Demotion;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.placement.ReplicaRules;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +130,7 @@ public final class ElectionDecisions {
         ReplicaReport log = winner.log();
         PartitionChange change = new PartitionChange(partition);
         return log.deletedTo() < log.startOffset()
-                        && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4
+                        && image.cluster().supports(Capability.INFERRED_LOG_STARTS)
                 ? change.mayHaveLostBefore(log.startOffset())
                 : change;
     }

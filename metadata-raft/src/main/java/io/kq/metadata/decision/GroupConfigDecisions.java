@@ -2,7 +2,7 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.decision.MetadataOperation.AlterGroupConfigs;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.GroupConfigChanged;
 import io.kq.protocol.ErrorCode;
@@ -29,8 +29,7 @@ public final class GroupConfigDecisions {
      * @throws RejectedException UPGRADE_NEEDED
      */
     public static void requireSupported(MetadataImage image) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_KAFKA, image.cluster().metadataVersion(), "A group config");
+        Capability.GROUP_CONFIGS.require(image.cluster().metadataVersion(), "A group config");
     }
 
     /**

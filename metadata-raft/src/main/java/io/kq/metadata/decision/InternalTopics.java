@@ -5,7 +5,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.protocol.ErrorCode;
@@ -87,10 +87,8 @@ final class InternalTopics {
         if (request.name().equals(RegistryRecord.TOPIC)) {
             return SchemaTopic.completed(request, image);
         }
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_3,
-                image.cluster().metadataVersion(),
-                "The topic " + request.name());
+        Capability.SHARE_GROUPS.require(
+                image.cluster().metadataVersion(), "The topic " + request.name());
         if (request.name().equals(ShareStateTopic.NAME)) {
             return shareState(request);
         }

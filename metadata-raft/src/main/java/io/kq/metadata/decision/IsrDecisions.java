@@ -8,7 +8,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
 import io.kq.metadata.placement.ReplicaRules;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.ArrayList;
@@ -154,8 +154,7 @@ public final class IsrDecisions {
                 proposal.members().stream().map(IsrProposal.Member::brokerId).toList();
         int minIsr = topic.minIsr(partition);
         PartitionChange change = new PartitionChange(partition).isr(members, minIsr);
-        if (proposal.commitsLate()
-                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3) {
+        if (proposal.commitsLate() && image.cluster().supports(Capability.LOG_HISTORIES)) {
             change.commitsLate();
         }
         // A leader that is shutting down hands over as soon as an active replica is in sync (rule

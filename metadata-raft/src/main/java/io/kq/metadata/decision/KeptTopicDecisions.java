@@ -7,7 +7,8 @@ import io.kq.metadata.image.KeptTopics;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
@@ -66,12 +67,11 @@ public final class KeptTopicDecisions {
      */
     public static Duration keepTime(
             TopicImage topic, Optional<Duration> configured, MetadataImage image) {
-        if (!image.hasTier(topic)
-                || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_4) {
+        if (!image.hasTier(topic) || !image.cluster().supports(Capability.RESTORABLE_TOPICS)) {
             return Duration.ZERO;
         }
         boolean byDefault =
-                image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4)
+                image.cluster().hasDefault(ChangedDefault.DELETED_TOPICS_KEPT)
                         || image.brokerConfigs().backsUp();
         return configured.orElse(byDefault ? DEFAULT_KEEP : Duration.ZERO);
     }
@@ -276,7 +276,7 @@ public final class KeptTopicDecisions {
                                 new TierChanged(
                                         new TierFact.KeptRemoved(kept.id(), Optional.of(id)))),
                         id);
-        if (image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6) {
+        if (image.cluster().supports(Capability.RESTORED_PRODUCERS)) {
             Map<TopicIdPartition, TierPointer> pointers =
                     image.tiers().kept().pointersOf(kept.id());
             restored =

@@ -8,7 +8,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.placement.ReplicaRules.ComparisonRule;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.history.History;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -373,7 +373,7 @@ public final class LogComparison {
      */
     private boolean lacksMark(Answer answer) {
         return answer.log().mark().isEmpty()
-                || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_3
+                || !image.cluster().supports(Capability.LOG_HISTORIES)
                 || !rules.applies(ComparisonRule.REQUIRE_MARK);
     }
 

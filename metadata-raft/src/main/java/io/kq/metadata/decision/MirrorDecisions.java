@@ -7,7 +7,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.MirrorsImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -44,8 +44,7 @@ public record MirrorDecisions(TopicDecisions topics) {
     private static final long PRODUCER_ID_SPREAD = 1L << 46;
 
     public Decision<Boolean> decide(MirrorOperation operation, MetadataImage image, Turn turn) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_4, image.cluster().metadataVersion(), "Mirroring");
+        Capability.MIRRORS.require(image.cluster().metadataVersion(), "Mirroring");
         List<MetadataRecord> records = new ArrayList<>();
         if (operation instanceof MirrorOperation.PutLink put) {
             checkLink(put.link(), image);
@@ -88,10 +87,8 @@ public record MirrorDecisions(TopicDecisions topics) {
     private static void checkLink(MirrorLink link, MetadataImage image) {
         String name = MirrorLink.requireName(link.name());
         if (link.selection().skipped().stream().anyMatch(MirrorSelection.Part::isExtended)) {
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_0_5,
-                    image.cluster().metadataVersion(),
-                    "Skipping configs");
+            Capability.MIRROR_SKIPPED_CONFIGS.require(
+                    image.cluster().metadataVersion(), "Skipping configs");
         }
         int next = image.mirrors().link(name).map(old -> old.generation() + 1).orElse(0);
         require(link.generation() == next, "Mirror '" + name + "' was changed by another command.");

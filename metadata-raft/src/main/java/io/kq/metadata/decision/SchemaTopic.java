@@ -2,7 +2,7 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.schema.RegistryRecord;
@@ -31,10 +31,8 @@ final class SchemaTopic {
      * only the replicas.
      */
     static CreateTopic completed(CreateTopic request, MetadataImage image) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_SCHEMAS,
-                image.cluster().metadataVersion(),
-                "The schema registry");
+        Capability.SCHEMA_REGISTRY.require(
+                image.cluster().metadataVersion(), "The schema registry");
         if (request.partitionCount() > 1
                 || request.assignments().size() > 1
                 || !request.configs().isEmpty()) {

@@ -2,7 +2,7 @@ package io.kq.metadata.decision;
 
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
@@ -75,7 +75,7 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
                 !before.isTiered()
                         && isCompacted(before.configs(), image)
                         && !isCompacted(after.configs(), image);
-        return ended && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3
+        return ended && image.cluster().supports(Capability.TIERED_STORAGE)
                 ? Optional.of(new TierChanged(new TierFact.CompactionEnded(before.id())))
                 : Optional.empty();
     }
@@ -87,8 +87,7 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
                     "remote.storage.enable=true needs an object store: set remote.storage.url on"
                             + " every node.");
         }
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_3, image.cluster().metadataVersion(), "Tiered storage");
+        Capability.TIERED_STORAGE.require(image.cluster().metadataVersion(), "Tiered storage");
         if (isCompacted(configs, image)) {
             throw compacted();
         }

@@ -3,7 +3,7 @@ package io.kq.metadata.decision;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TiersImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.TierFact;
@@ -111,10 +111,8 @@ public final class TierDecisions {
                 requireLeader(commit.partition(), commit.leaderEpoch());
                 return tiers.pointer(commit.partition());
             }
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_0_6,
-                    image.cluster().metadataVersion(),
-                    "Trimming an object of a deleted topic");
+            Capability.OBJECT_TRIMMING.require(
+                    image.cluster().metadataVersion(), "Trimming an object of a deleted topic");
             TierPointer kept = tiers.kept().pointers().get(commit.partition());
             if (kept == null) {
                 throw stale("the deleted topic was restored or purged");
@@ -156,10 +154,8 @@ public final class TierDecisions {
 
         @Override
         public List<MetadataRecord> onRecordRetention(TierCommit.RecordRetention commit) {
-            FeatureLevel.require(
-                    FeatureLevel.METADATA_0_4,
-                    image.cluster().metadataVersion(),
-                    "Recording a broker's retention");
+            Capability.RECORDED_RETENTION.require(
+                    image.cluster().metadataVersion(), "Recording a broker's retention");
             DrainDecisions.require(brokerId, image);
             Map<String, String> stored = image.brokerConfigs().of(brokerId);
             return commit.retention().toRecords(brokerId).stream()

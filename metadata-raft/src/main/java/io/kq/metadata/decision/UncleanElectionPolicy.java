@@ -5,7 +5,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.ReplicaRules;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.TopicConfig;
@@ -37,7 +37,7 @@ public final class UncleanElectionPolicy {
      * where the result would depend on the active controller's version.
      */
     public boolean isEnabled(TopicImage topic, MetadataImage image) {
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_KAFKA) {
+        if (!image.cluster().supports(Capability.UNCLEAN_ELECTIONS)) {
             return false;
         }
         if (topic.configs().containsKey(CONFIG.key())) {

@@ -1,6 +1,7 @@
 package io.kq.metadata.image;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.config.Quantity;
 import io.kq.protocol.config.TopicConfig;
@@ -23,12 +24,12 @@ public final class BackupSettings {
     public static boolean keepsDeleted(MetadataImage image) {
         return find(KEEP_DELETED, image)
                 .map(Boolean::parseBoolean)
-                .orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5));
+                .orElse(image.cluster().hasDefault(ChangedDefault.BACKUP_KEEPS_DELETED));
     }
 
     /** How long compaction waits for a restore point, or empty if there is no limit. */
     public static Optional<Duration> compactionWait(MetadataImage image) {
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
+        if (!image.cluster().supports(Capability.BACKUP_SETTINGS)) {
             return Optional.empty();
         }
         String text = find(COMPACTION_WAIT, image).orElse(COMPACTION_WAIT_DEFAULT);

@@ -1,5 +1,7 @@
 package io.kq.metadata.image;
 
+import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.VoterSet;
@@ -251,7 +253,7 @@ public record MetadataImage(
         /** Returns the state after a batch that was committed in {@code term}. */
         ClusterInfo after(long sequence, long term, long atMillis) {
             List<ControllerTerm> next = terms;
-            boolean recordsTerms = !id.isEmpty() && metadataVersion() >= FeatureLevel.METADATA_0_6;
+            boolean recordsTerms = !id.isEmpty() && supports(Capability.CONTROLLER_TERMS);
             if (recordsTerms && (terms.isEmpty() || terms.get(terms.size() - 1).term() != term)) {
                 int dropped = terms.size() == TERMS_MAX ? 1 : 0;
                 next = new ArrayList<>(terms.subList(dropped, terms.size()));
@@ -273,6 +275,16 @@ public record MetadataImage(
 
         public boolean mayHaveDroppedTermAt(long sequence) {
             return terms.size() == TERMS_MAX && sequence < terms.get(0).firstSequence();
+        }
+
+        /** Whether all nodes are known to have the capability, so that it may be used. */
+        public boolean supports(Capability capability) {
+            return capability.isSupportedAt(metadataVersion());
+        }
+
+        /** Whether the cluster is new enough to have the changed behavior. */
+        public boolean hasDefault(ChangedDefault changed) {
+            return hasDefaultsOf(changed.level());
         }
 
         /** Whether it was bootstrapped at {@code version} or later, and so has its defaults. */

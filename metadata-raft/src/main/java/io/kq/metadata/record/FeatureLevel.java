@@ -3,7 +3,10 @@ package io.kq.metadata.record;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 
-/** What gates the kinds and fields of records, so that neighbouring versions run together. */
+/**
+ * The levels of {@code metadata.version}, which let neighboring releases run together. Only
+ * declarations name a level; other code asks for a {@link Capability} or a {@link ChangedDefault}.
+ */
 public final class FeatureLevel {
 
     /** The feature that names the metadata records. */
@@ -15,10 +18,10 @@ public final class FeatureLevel {
      */
     public static final String DEFAULTS = "defaults.version";
 
-    /** The level a new cluster is born with, and the highest that this version knows. */
+    /** The level of a new cluster, and the highest that this version knows. */
     public static final int METADATA_LATEST = 10;
 
-    /** The first one: of a cluster that says nothing of it, and of nodes that do not. */
+    /** Assumed for a cluster or a node that reports no level. */
     public static final int METADATA_FIRST = 1;
 
     /** From this one on there are ACLs, quotas, and settings of running brokers. */
@@ -49,6 +52,19 @@ public final class FeatureLevel {
     public static final int METADATA_0_6 = 10;
 
     private FeatureLevel() {}
+
+    /** The first release that supports {@code level}. */
+    public static String releaseOf(int level) {
+        return switch (level) {
+            case METADATA_FIRST, METADATA_ACLS -> "0.1.0";
+            case METADATA_KAFKA, METADATA_TRANSACTIONS, METADATA_SCHEMAS, METADATA_SCALE -> "0.2.0";
+            case METADATA_0_3 -> "0.3.0";
+            case METADATA_0_4 -> "0.4.0";
+            case METADATA_0_5 -> "0.5.0";
+            case METADATA_0_6 -> "0.6.0";
+            default -> throw new IllegalArgumentException("unknown metadata.version " + level);
+        };
+    }
 
     /** Whether this version may apply records at such a level. */
     public static boolean isKnown(String feature, int level) {

@@ -66,7 +66,9 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return terms.isEmpty() ? FeatureLevel.METADATA_FIRST : FeatureLevel.METADATA_0_6;
+            return terms.isEmpty()
+                    ? FeatureLevel.METADATA_FIRST
+                    : Capability.CONTROLLER_TERMS.level();
         }
 
         @Override
@@ -99,7 +101,9 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return controllerOnly ? FeatureLevel.METADATA_SCALE : FeatureLevel.METADATA_FIRST;
+            return controllerOnly
+                    ? Capability.CONTROLLER_ONLY_NODES.level()
+                    : FeatureLevel.METADATA_FIRST;
         }
 
         @Override
@@ -146,7 +150,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_0_5;
+            return Capability.DISK_DEMOTION.level();
         }
     }
 
@@ -200,10 +204,10 @@ public sealed interface MetadataRecord {
         @Override
         public int readableFrom() {
             if (state.lostBeforeOffset() > 0) {
-                return FeatureLevel.METADATA_0_4;
+                return Capability.INFERRED_LOG_STARTS.level();
             }
             return state.lateCommitEpoch() > 0
-                    ? FeatureLevel.METADATA_0_3
+                    ? Capability.LOG_HISTORIES.level()
                     : FeatureLevel.METADATA_FIRST;
         }
     }
@@ -321,11 +325,11 @@ public sealed interface MetadataRecord {
         @Override
         public int readableFrom() {
             if (binding.isExtended()) {
-                return FeatureLevel.METADATA_0_3;
+                return Capability.EXTENDED_ACLS.level();
             }
             return binding.type() == ResourceType.SUBJECT
-                    ? FeatureLevel.METADATA_SCHEMAS
-                    : FeatureLevel.METADATA_ACLS;
+                    ? Capability.SCHEMA_REGISTRY.level()
+                    : Capability.ACLS.level();
         }
     }
 
@@ -338,7 +342,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_ACLS;
+            return Capability.ACLS.level();
         }
     }
 
@@ -364,8 +368,8 @@ public sealed interface MetadataRecord {
         @Override
         public int readableFrom() {
             return brokerId == CONTROLLER_STATIC
-                    ? FeatureLevel.METADATA_0_3
-                    : FeatureLevel.METADATA_ACLS;
+                    ? Capability.TOPIC_DEFAULTS.level()
+                    : Capability.DYNAMIC_BROKER_CONFIGS.level();
         }
     }
 
@@ -379,7 +383,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_KAFKA;
+            return Capability.GROUP_CONFIGS.level();
         }
     }
 
@@ -398,8 +402,8 @@ public sealed interface MetadataRecord {
         @Override
         public int readableFrom() {
             return QuotaKind.isByteRate(name)
-                    ? FeatureLevel.METADATA_ACLS
-                    : FeatureLevel.METADATA_0_3;
+                    ? Capability.QUOTAS.level()
+                    : Capability.REQUEST_QUOTAS.level();
         }
     }
 
@@ -426,7 +430,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_KAFKA;
+            return Capability.SCRAM_USERS.level();
         }
     }
 
@@ -434,7 +438,8 @@ public sealed interface MetadataRecord {
     sealed interface UserRecord extends MetadataRecord permits MembershipChanged, SignOutChanged {
         @Override
         default int readableFrom() {
-            return FeatureLevel.METADATA_0_4;
+            return (this instanceof SignOutChanged ? Capability.SIGN_OUTS : Capability.USER_GROUPS)
+                    .level();
         }
     }
 
@@ -447,7 +452,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_0_3;
+            return Capability.DECOY_SECRET.level();
         }
     }
 
@@ -460,7 +465,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_SCALE;
+            return Capability.BALANCER.level();
         }
     }
 
@@ -473,7 +478,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_SCALE;
+            return Capability.BALANCER.level();
         }
     }
 
@@ -487,7 +492,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_SCALE;
+            return Capability.BALANCER.level();
         }
     }
 
@@ -513,7 +518,7 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_0_4;
+            return Capability.MIRRORS.level();
         }
     }
 

@@ -20,7 +20,7 @@ public sealed interface TierFact {
 
     /** The lowest {@code metadata.version} that has it. */
     default int readableFrom() {
-        return FeatureLevel.METADATA_0_3;
+        return Capability.TIERED_STORAGE.level();
     }
 
     /** One method per kind of fact. */
@@ -85,8 +85,8 @@ public sealed interface TierFact {
         @Override
         public int readableFrom() {
             return topic.details().equals(KeptTopic.Details.NONE)
-                    ? FeatureLevel.METADATA_0_4
-                    : FeatureLevel.METADATA_0_5;
+                    ? Capability.RESTORABLE_TOPICS.level()
+                    : Capability.DELETED_TOPIC_POSITIONS.level();
         }
     }
 
@@ -103,7 +103,7 @@ public sealed interface TierFact {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_0_4;
+            return Capability.RESTORABLE_TOPICS.level();
         }
 
         public static KeptRemoved purged(UUID topicId) {
@@ -145,7 +145,7 @@ public sealed interface TierFact {
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_0_6;
+            return Capability.RESTORED_PRODUCERS.level();
         }
     }
 }

@@ -7,6 +7,7 @@ import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.BalancerPolicy;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord;
@@ -245,8 +246,7 @@ public final class RestoredCluster {
      * also cover the records of earlier restores, so a backup need not name those.
      */
     private List<TierFact> restoredTopics() {
-        if (backup.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0)
-                < FeatureLevel.METADATA_0_6) {
+        if (!Capability.RESTORED_PRODUCERS.isSupportedBy(backup)) {
             return List.of();
         }
         Map<UUID, Map<TopicIdPartition, TierPointer>> pointers = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.kq.metadata.shard;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 
 /** Who has written a committed offset, so that a mirror knows which ones it may replace. */
 public enum OffsetAuthor {
@@ -31,6 +31,6 @@ public enum OffsetAuthor {
 
     /** What a cluster at this {@code metadata.version} may store of it. */
     public OffsetAuthor storedAt(int metadataVersion) {
-        return metadataVersion >= FeatureLevel.METADATA_0_5 ? this : UNKNOWN;
+        return Capability.OFFSET_AUTHORS.isSupportedAt(metadataVersion) ? this : UNKNOWN;
     }
 }

@@ -5,6 +5,7 @@ import io.kq.metadata.group.ClassicMember;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.OpaqueBytes;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.transaction.TransactionKey;
 import io.kq.protocol.TopicIdPartition;
@@ -118,15 +119,15 @@ public sealed interface ShardRecord
         @Override
         public int readableFrom() {
             if (member.info().aclClient().filter(AclClient::rangesEnabled).isPresent()) {
-                return FeatureLevel.METADATA_0_5;
+                return Capability.ADDRESS_RANGES.level();
             }
             if (member.info().aclClient().isPresent()) {
                 return member.info().aclClient().get().groupsEnabled()
-                        ? FeatureLevel.METADATA_0_4
-                        : FeatureLevel.METADATA_0_3;
+                        ? Capability.USER_GROUPS.level()
+                        : Capability.PATTERN_AUTHORIZATION.level();
             }
             return member.info().isClassic()
-                    ? FeatureLevel.METADATA_KAFKA
+                    ? Capability.CLASSIC_GROUPS.level()
                     : FeatureLevel.METADATA_FIRST;
         }
 
@@ -173,7 +174,7 @@ public sealed interface ShardRecord
         public int readableFrom() {
             return topics.restrictedPatterns().isEmpty()
                     ? FeatureLevel.METADATA_FIRST
-                    : FeatureLevel.METADATA_0_3;
+                    : Capability.PATTERN_AUTHORIZATION.level();
         }
 
         @Override
@@ -217,7 +218,7 @@ public sealed interface ShardRecord
             implements ShardRecord {
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_KAFKA;
+            return Capability.CLASSIC_GROUPS.level();
         }
 
         @Override
@@ -230,7 +231,7 @@ public sealed interface ShardRecord
     record ClassicMemberChanged(String groupId, ClassicMember member) implements ShardRecord {
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_KAFKA;
+            return Capability.CLASSIC_GROUPS.level();
         }
 
         @Override
@@ -248,7 +249,7 @@ public sealed interface ShardRecord
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_KAFKA;
+            return Capability.CLASSIC_GROUPS.level();
         }
 
         @Override
@@ -270,7 +271,7 @@ public sealed interface ShardRecord
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_TRANSACTIONS;
+            return Capability.TRANSACTIONS.level();
         }
 
         @Override
@@ -285,7 +286,7 @@ public sealed interface ShardRecord
 
         @Override
         public int readableFrom() {
-            return FeatureLevel.METADATA_TRANSACTIONS;
+            return Capability.TRANSACTIONS.level();
         }
 
         @Override

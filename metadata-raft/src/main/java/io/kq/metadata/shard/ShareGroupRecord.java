@@ -4,7 +4,7 @@ import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.group.ShareGroupMember;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.group.TopicIndex;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.SortedCopy;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Collections;
@@ -16,7 +16,7 @@ import java.util.TreeMap;
 public sealed interface ShareGroupRecord extends ShardRecord {
     @Override
     default int readableFrom() {
-        return FeatureLevel.METADATA_0_3;
+        return Capability.SHARE_GROUPS.level();
     }
 
     @Override
@@ -116,8 +116,8 @@ public sealed interface ShareGroupRecord extends ShardRecord {
         @Override
         public int readableFrom() {
             return changed.values().stream().allMatch(start -> start.finished().isEmpty())
-                    ? FeatureLevel.METADATA_0_3
-                    : FeatureLevel.METADATA_0_5;
+                    ? Capability.SHARE_GROUPS.level()
+                    : Capability.FINISHED_JOBS.level();
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.kq.metadata.shard;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.TransactionStatus;
 
@@ -17,7 +17,7 @@ public sealed interface TransactionRecord extends ShardRecord {
 
     @Override
     default int readableFrom() {
-        return FeatureLevel.METADATA_TRANSACTIONS;
+        return Capability.TRANSACTIONS.level();
     }
 
     @Override

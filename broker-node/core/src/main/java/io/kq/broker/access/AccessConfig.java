@@ -5,7 +5,7 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.listener.SecuredListeners;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.acl.Principal;
 import java.util.Optional;
 import java.util.Set;
@@ -35,14 +35,20 @@ public record AccessConfig(
      * alone must not change who has access.
      */
     public boolean groupsApply(MetadataImage.ClusterInfo cluster) {
-        return cluster.metadataVersion() >= FeatureLevel.METADATA_0_4
-                && groupsEnabled.orElse(cluster.hasDefaultsOf(FeatureLevel.METADATA_0_4));
+        return cluster.supports(Capability.USER_GROUPS)
+                && groupsEnabled.orElse(
+                        AccessKeys.AUTHORIZATION_GROUPS_ENABLED
+                                .changedDefaultIn(cluster)
+                                .orElse(false));
     }
 
     /** The same for ACLs with address ranges, which had no effect before 0.5.0. */
     public boolean rangesApply(MetadataImage.ClusterInfo cluster) {
-        return cluster.metadataVersion() >= FeatureLevel.METADATA_0_5
-                && rangesEnabled.orElse(cluster.hasDefaultsOf(FeatureLevel.METADATA_0_5));
+        return cluster.supports(Capability.ADDRESS_RANGES)
+                && rangesEnabled.orElse(
+                        AccessKeys.AUTHORIZATION_RANGES_ENABLED
+                                .changedDefaultIn(cluster)
+                                .orElse(false));
     }
 
     /** Whether the SCRAM users may log in on any listener. */

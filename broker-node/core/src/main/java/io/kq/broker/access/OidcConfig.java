@@ -8,7 +8,6 @@ import io.kq.broker.config.OidcKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -109,7 +108,8 @@ public record OidcConfig(
     }
 
     boolean requiresGroups(MetadataImage.ClusterInfo cluster) {
-        return groupsRequired.orElse(cluster.hasDefaultsOf(FeatureLevel.METADATA_0_5));
+        return groupsRequired.orElse(
+                OidcKeys.GROUPS_REQUIRED.changedDefaultIn(cluster).orElse(false));
     }
 
     private static String required(Settings settings, ConfigKey<String> key) {

@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsVersions;
@@ -130,28 +131,39 @@ public final class AccessKeys {
 
     public static final ConfigKey<Boolean> AUTHORIZATION_GROUPS_ENABLED =
             ConfigKey.absent(
-                    "authorization.groups.enabled",
-                    ConfigType.flag(),
-                    "`true` in clusters created by 0.4.0 or later, else `false`",
-                    "Whether the ACLs of `Group:` principals apply to the groups' members."
-                            + " Set it on all nodes. Needs `metadata.version` 8.");
+                            "authorization.groups.enabled",
+                            ConfigType.flag(),
+                            "Whether the ACLs of `Group:` principals apply to the groups' members."
+                                    + " Set it on all nodes. Needs `metadata.version` 8.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_4,
+                            "Applies [`Group:` ACLs](../deploy/acls.md#user-groups)")
+                    .appliedByReader();
 
     public static final ConfigKey<Boolean> AUTHORIZATION_RANGES_ENABLED =
             ConfigKey.absent(
-                    "authorization.ranges.enabled",
-                    ConfigType.flag(),
-                    "`true` in clusters created by 0.5.0 or later, else `false`",
-                    "Whether an ACL whose host is a CIDR range applies to the clients in it."
-                            + " Set it on all nodes. Needs `metadata.version` 9.");
+                            "authorization.ranges.enabled",
+                            ConfigType.flag(),
+                            "Whether an ACL whose host is a CIDR range applies to the clients in"
+                                    + " it. Set it on all nodes. Needs `metadata.version` 9.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_5,
+                            "Applies ACLs with [address ranges](../deploy/acls.md#hosts)")
+                    .appliedByReader();
 
     public static final ConfigKey<Boolean> AUTHORIZATION_RESTORE_RESTRICTED =
             ConfigKey.absent(
-                    "authorization.restore.restricted",
-                    ConfigType.flag(),
-                    "`true` in clusters created by 0.6.0 or later, else `false`",
-                    "Whether restoring a topic also needs Alter on the cluster. Otherwise the"
-                        + " rights on a name reach all former topics of that name. Set it on all"
-                        + " nodes.");
+                            "authorization.restore.restricted",
+                            ConfigType.flag(),
+                            "Whether restoring a topic also needs Alter on the cluster. Otherwise"
+                                + " the rights on a name reach all former topics of that name. Set"
+                                + " it on all nodes.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_6,
+                            "Restoring a topic also needs Alter on the cluster. Without it, the"
+                                    + " rights on a name reach all [former"
+                                    + " topics](recovery.md#permissions) of that name.")
+                    .appliedByReader();
 
     public static final ConfigKey<Boolean> ALLOW_EVERYONE_IF_NO_ACL_FOUND =
             ConfigKey.of(

@@ -1,6 +1,8 @@
 package io.kq.broker.config;
 
 import io.kq.metadata.decision.BrokerCapacity;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.runtime.heap.HeapShare;
 import io.kq.runtime.heap.MemoryPlan;
 
 /** Settings of how much clients may take of a node; part of {@link KeyCatalog#ALL}. */
@@ -42,22 +44,36 @@ public final class BoundKeys {
 
     public static final ConfigKey<Long> MAX_STORE_BYTES =
             ConfigKey.absent(
-                    "max.store.bytes",
-                    ConfigType.bytesOrShare(
-                            MemoryPlan.PROCESS.heapBytes(), "the heap", 1 << 20, "at least 1MiB"),
-                    "3/8 of the heap; no limit in a cluster that was bootstrapped before 0.3.0",
-                    "The heap that partitions, groups, offsets, transactional ids, ACLs, schemas"
-                        + " and the other stores may take together. Each also has a limit of its"
-                        + " own.");
+                            "max.store.bytes",
+                            ConfigType.bytesOrShare(
+                                    MemoryPlan.PROCESS.heapBytes(),
+                                    "the heap",
+                                    1 << 20,
+                                    "at least 1MiB"),
+                            "The heap that partitions, groups, offsets, transactional ids, ACLs,"
+                                + " schemas and the other stores may take together. Each also has a"
+                                + " limit of its own.")
+                    .defaultSince(
+                            FeatureLevel.METADATA_0_3,
+                            Long.toString(MemoryPlan.PROCESS.bytes(HeapShare.STORES)),
+                            new DefaultChange.Note(
+                                    "no limit",
+                                    "3/8 of the heap",
+                                    "Keeps all [stores](limits.md#stores) within the heap"
+                                            + " together"));
 
     public static final ConfigKey<Boolean> OFFSETS_EVICTION =
             ConfigKey.absent(
-                    "offsets.eviction.enable",
-                    ConfigType.flag(),
-                    "true; false in a cluster that was bootstrapped before 0.3.0",
-                    "Whether a coordination shard that is above 90% of a limit deletes the empty"
-                            + " groups that have been idle longest, with their offsets. No group is"
-                            + " deleted within 7 days of its last member or commit.");
+                            "offsets.eviction.enable",
+                            ConfigType.flag(),
+                            "Whether a coordination shard that is above 90% of a limit deletes the"
+                                + " empty groups that have been idle longest, with their offsets."
+                                + " No group is deleted within 7 days of its last member or"
+                                + " commit.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_3,
+                            "Deletes groups that have been idle for seven days or more when their"
+                                    + " store is nearly full");
 
     /** The partition limits of this node: as set, otherwise derived from its heap size. */
     public static BrokerCapacity capacity(Settings settings) {

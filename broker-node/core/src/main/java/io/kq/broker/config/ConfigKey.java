@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  * @param doc one or two sentences, for the reference
  * @param clusterWide whether a change at runtime must be for all brokers. The active controller
  *     applies such a setting, so one broker's value would come and go with controller elections.
+ * @param defaultChange the default of newer clusters, if it differs from {@code defaultText}
  */
 public record ConfigKey<T>(
         String name,
@@ -22,7 +24,8 @@ public record ConfigKey<T>(
         String defaultText,
         String defaultNote,
         String doc,
-        boolean clusterWide) {
+        boolean clusterWide,
+        Optional<DefaultChange> defaultChange) {
 
     /** Prefix of environment variables that are settings. */
     public static final String VARIABLE_PREFIX = "KQ_CONF_";
@@ -40,22 +43,54 @@ public record ConfigKey<T>(
     }
 
     static <T> ConfigKey<T> of(String name, ConfigType<T> type, String defaultText, String doc) {
-        return new ConfigKey<>(name, type, defaultText, "", doc, false);
+        return new ConfigKey<>(name, type, defaultText, "", doc, false, Optional.empty());
     }
 
     /** A setting without a value by default; {@code note} says what happens then. */
     static <T> ConfigKey<T> absent(String name, ConfigType<T> type, String note, String doc) {
-        return new ConfigKey<>(name, type, "", note, doc, false);
+        return new ConfigKey<>(name, type, "", note, doc, false, Optional.empty());
     }
 
-    /** The same setting, for a default that depends on the cluster. */
-    ConfigKey<T> withDefaultNote(String note) {
-        return new ConfigKey<>(name, type, defaultText, note, doc, clusterWide);
+    /** A setting that has a value by default only {@linkplain #defaultSince in newer clusters}. */
+    static <T> ConfigKey<T> absent(String name, ConfigType<T> type, String doc) {
+        return absent(name, type, "", doc);
+    }
+
+    /**
+     * The same setting, with another default in clusters bootstrapped at {@code level} or later.
+     */
+    ConfigKey<T> defaultSince(int level, String value, DefaultChange.Note note) {
+        return with(new DefaultChange(level, value, note, false));
+    }
+
+    /** The same for a flag that is on only in newer clusters. */
+    ConfigKey<T> enabledSince(int level, String purpose) {
+        return defaultSince(level, "true", new DefaultChange.Note("false", "true", purpose));
+    }
+
+    /** The same setting, with a changed default that is {@link DefaultChange#appliedByReader}. */
+    ConfigKey<T> appliedByReader() {
+        DefaultChange change = defaultChange.orElseThrow();
+        return with(new DefaultChange(change.level(), change.value(), change.note(), true));
+    }
+
+    private ConfigKey<T> with(DefaultChange change) {
+        return new ConfigKey<>(
+                name, type, defaultText, change.summary(), doc, clusterWide, Optional.of(change));
+    }
+
+    /**
+     * The {@linkplain #defaultSince changed default}, or empty if the cluster is too old for it.
+     */
+    public Optional<T> changedDefaultIn(ClusterInfo cluster) {
+        return defaultChange
+                .filter(change -> change.appliesTo(cluster))
+                .map(change -> type.parser().apply(change.value()));
     }
 
     /** The same setting, declared {@link #clusterWide}. */
     ConfigKey<T> asClusterWide() {
-        return new ConfigKey<>(name, type, defaultText, defaultNote, doc, true);
+        return new ConfigKey<>(name, type, defaultText, defaultNote, doc, true, defaultChange);
     }
 
     /** The setting that overrides this one for one listener. It has no default. */

@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.record.FeatureLevel;
 import java.time.Duration;
 
 /**
@@ -34,7 +35,9 @@ public final class DiskKeys {
                             "Whether a node with a stalled disk gives up its partitions and Raft"
                                 + " groups, turns unready and disconnects its clients, if the other"
                                 + " nodes can carry on.")
-                    .withDefaultNote("true; false in a cluster created before 0.5.0");
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_5,
+                            "Fences a node with a [stalled disk](health.md#directory_stalled)");
 
     public static final ConfigKey<Duration> STALL_TIMEOUT =
             ConfigKey.of(
@@ -52,7 +55,10 @@ public final class DiskKeys {
                             "Whether a node whose disk is much slower than its peers' loses its"
                                     + " leaderships, and leaves the ISRs that keep"
                                     + " `min.insync.replicas` and two replicas without it.")
-                    .withDefaultNote("true; false in a cluster created before 0.5.0");
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_5,
+                            "Demotes a node with a [slow disk](health.md#directory_slow), from"
+                                    + " level 9");
 
     private DiskKeys() {}
 }

@@ -2,7 +2,7 @@ package io.kq.broker.config;
 
 import io.kq.broker.config.ShareGroupKeys.Bounded;
 import io.kq.broker.share.OffsetReset;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicName;
@@ -143,11 +143,11 @@ public enum GroupConfig {
     /** The lowest {@code metadata.version} at which every node applies it. */
     public int appliedFrom() {
         if (this == SHARE_FAIR_DELIVERY || this == SHARE_DELIVERY_DELAY || this == SHARE_ORDERING) {
-            return FeatureLevel.METADATA_0_4;
+            return Capability.JOB_SCHEDULING.level();
         }
         return key.startsWith("consumer.")
-                ? FeatureLevel.METADATA_KAFKA
-                : FeatureLevel.METADATA_0_3;
+                ? Capability.GROUP_CONFIGS.level()
+                : Capability.SHARE_GROUPS.level();
     }
 
     public static Optional<GroupConfig> of(String key) {
@@ -232,7 +232,7 @@ public enum GroupConfig {
         if (this == SHARE_LOCK_DURATION
                 && Integer.parseInt(value) > LOCK_MAX_MILLIS_0_3
                 && (max == null || max.origin() == Settings.Origin.DEFAULT)) {
-            FeatureLevel.require(FeatureLevel.METADATA_0_4, metadataVersion, key + "=" + value);
+            Capability.LONG_LOCKS.require(metadataVersion, key + "=" + value);
         }
     }
 

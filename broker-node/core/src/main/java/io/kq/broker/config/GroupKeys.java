@@ -1,5 +1,7 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.record.FeatureLevel;
+
 /**
  * Settings for the members of groups that use the Kafka protocol; part of {@link KeyCatalog#ALL}.
  * They have Kafka's names, and take effect on the voter that coordinates the group.
@@ -75,13 +77,17 @@ public final class GroupKeys {
 
     public static final ConfigKey<Boolean> CONSUMER_OFFSET_RESET =
             ConfigKey.absent(
-                    "group.consumer.offset.reset.enable",
-                    ConfigType.flag(),
-                    "true; false in a cluster that was bootstrapped before 0.3.0",
-                    "Whether `auto.offset.reset` also applies to partitions and topics that are"
-                        + " created after a group with `group.protocol=consumer` subscribed, as in"
-                        + " Kafka. If not, the group reads them from offset 0, as gRPC groups do. A"
-                        + " change applies when a group is restarted.");
+                            "group.consumer.offset.reset.enable",
+                            ConfigType.flag(),
+                            "Whether `auto.offset.reset` also applies to partitions and topics that"
+                                + " are created after a group with `group.protocol=consumer`"
+                                + " subscribed, as in Kafka. If not, the group reads them from"
+                                + " offset 0, as gRPC groups do. A change applies when a group is"
+                                + " restarted.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_3,
+                            "Applies `auto.offset.reset` to new partitions of KIP-848 groups, as"
+                                    + " Kafka does");
 
     private GroupKeys() {}
 }

@@ -1,8 +1,7 @@
 package io.kq.broker.config;
 
-import io.kq.runtime.heap.HeapLimit;
-import io.kq.runtime.heap.HeapShare;
-import io.kq.runtime.heap.MemoryPlan;
+import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -215,27 +214,22 @@ public final class KeyCatalog {
     public static final List<ConfigKey<?>> LIVE =
             Stream.concat(LISTED_LIVE.stream(), TopicDefaultKeys.LIVE.stream()).toList();
 
-    /** Defaults that apply only to clusters bootstrapped by 0.3.0 or later. */
-    public static final Map<ConfigKey<?>, String> DEFAULTS_SINCE_0_3 =
-            Map.of(
-                    BoundKeys.OFFSETS_EVICTION,
-                    "true",
-                    GroupKeys.CONSUMER_OFFSET_RESET,
-                    "true",
-                    BoundKeys.MAX_STORE_BYTES,
-                    Long.toString(MemoryPlan.PROCESS.bytes(HeapShare.STORES)),
-                    SchemaKeys.MAX_BYTES,
-                    Long.toString(MemoryPlan.PROCESS.limit(HeapLimit.SCHEMA_REGISTRY_BYTES)));
-
-    /** The same for 0.4.0. */
-    public static final Map<ConfigKey<?>, String> DEFAULTS_SINCE_0_4 =
-            Map.of(ShareGroupKeys.FAIR_DELIVERY, "true", ShareGroupKeys.DEAD_LETTER_COPY, "true");
-
-    /** The same for 0.5.0. */
-    public static final Map<ConfigKey<?>, String> DEFAULTS_SINCE_0_5 =
-            Map.of(DiskKeys.STALL_FENCING, "true", DiskKeys.SLOW_DEMOTION, "true");
+    /** The settings whose default depends on the release that created the cluster. */
+    public static final List<ConfigKey<?>> WITH_CHANGED_DEFAULT =
+            ALL.stream().filter(key -> key.defaultChange().isPresent()).toList();
 
     private KeyCatalog() {}
+
+    /** The changed defaults that a node of this cluster adds to its settings. */
+    public static Map<ConfigKey<?>, String> changedDefaultsOf(ClusterInfo cluster) {
+        Map<ConfigKey<?>, String> defaults = new HashMap<>();
+        for (ConfigKey<?> key : WITH_CHANGED_DEFAULT) {
+            key.defaultChange()
+                    .filter(change -> !change.appliedByReader() && change.appliesTo(cluster))
+                    .ifPresent(change -> defaults.put(key, change.value()));
+        }
+        return defaults;
+    }
 
     /** The setting of this name, which may have a listener's prefix. */
     public static Optional<ConfigKey<?>> find(String name) {

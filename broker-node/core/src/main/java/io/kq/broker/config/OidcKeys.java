@@ -1,5 +1,7 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.record.FeatureLevel;
+
 /** Settings of the console's single sign-on; part of {@link KeyCatalog#ALL}. */
 public final class OidcKeys {
 
@@ -43,11 +45,16 @@ public final class OidcKeys {
 
     public static final ConfigKey<Boolean> GROUPS_REQUIRED =
             ConfigKey.absent(
-                    "console.oidc.groups.required",
-                    ConfigType.flag(),
-                    "`true` in clusters created by 0.5.0 or later, else `false`",
-                    "If neither the ID token nor UserInfo has the groups claim: `true` gives the"
-                            + " user the denies of all groups, and `false` no groups.");
+                            "console.oidc.groups.required",
+                            ConfigType.flag(),
+                            "If neither the ID token nor UserInfo has the groups claim: `true`"
+                                    + " gives the user the denies of all groups, and `false` no"
+                                    + " groups.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_5,
+                            "Gives a user whose groups the provider never lists the [denies of all"
+                                    + " groups](../deploy/logins.md#single-sign-on)")
+                    .appliedByReader();
 
     public static final ConfigKey<String> USER_CLAIM =
             ConfigKey.absent(

@@ -1,5 +1,9 @@
 package io.kq.broker.config;
 
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.runtime.heap.HeapLimit;
+import io.kq.runtime.heap.MemoryPlan;
+
 /** Settings of the schema registry; part of {@link KeyCatalog#ALL}. */
 public final class SchemaKeys {
 
@@ -25,11 +29,20 @@ public final class SchemaKeys {
 
     public static final ConfigKey<Long> MAX_BYTES =
             ConfigKey.absent(
-                    "schema.registry.max.bytes",
-                    ConfigType.bytes(1 << 10, Long.MAX_VALUE, "at least 1KiB"),
-                    "1/16 of the heap; 128MiB in a cluster that was bootstrapped before 0.3.0",
-                    "The heap that stored schemas may take on each node that uses the registry."
-                            + " Beyond the lowest value of any node, new schemas are rejected.");
+                            "schema.registry.max.bytes",
+                            ConfigType.bytes(1 << 10, Long.MAX_VALUE, "at least 1KiB"),
+                            "The heap that stored schemas may take on each node that uses the"
+                                + " registry. Beyond the lowest value of any node, new schemas are"
+                                + " rejected.")
+                    .defaultSince(
+                            FeatureLevel.METADATA_0_3,
+                            Long.toString(
+                                    MemoryPlan.PROCESS.limit(HeapLimit.SCHEMA_REGISTRY_BYTES)),
+                            new DefaultChange.Note(
+                                    "128MiB",
+                                    "1/16 of the heap",
+                                    "Limits the registry. A small heap may not hold 128 MiB: use at"
+                                            + " most 1/16 of the smallest heap."));
 
     /** The value of {@link #MAX_BYTES} in effect. */
     public static long bytesMax(Settings settings) {

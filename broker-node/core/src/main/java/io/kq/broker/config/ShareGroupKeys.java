@@ -2,6 +2,7 @@ package io.kq.broker.config;
 
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
@@ -93,24 +94,38 @@ public final class ShareGroupKeys {
 
     static final ConfigKey<Boolean> FAIR_DELIVERY =
             ConfigKey.absent(
-                    "group.share.fair.delivery.enable",
-                    ConfigType.flag(),
-                    "true; false in a cluster that was bootstrapped before 0.4.0",
-                    "Whether share groups size each delivery by the member's pace, count a crash or"
-                        + " an expired lock only against the record that caused it, and take late"
-                        + " acknowledgements. With `false` they behave as in Kafka.");
+                            "group.share.fair.delivery.enable",
+                            ConfigType.flag(),
+                            "Whether share groups size each delivery by the member's pace, count a"
+                                + " crash or an expired lock only against the record that caused"
+                                + " it, and take late acknowledgements. With `false` they behave as"
+                                + " in Kafka.")
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_4,
+                            "[Fair delivery](../develop/queues.md#slow-jobs-crashes-and-retries) in"
+                                    + " queues");
 
     public static final ConfigKey<Long> RETENTION_HOLD =
             ConfigKey.absent(
-                    QueueHolds.SETTING,
-                    ConfigType.wholeNumber(QueueHolds.OFF, Long.MAX_VALUE),
-                    "90 days; -1 in a cluster that was bootstrapped before 0.5.0",
-                    "How much longer than `retention.ms` a topic keeps the unfinished jobs of share"
-                        + " groups that set `share.delivery.delay.ms`, and all records after them."
-                        + " Compaction waits as long. After that, and at `retention.bytes`, the"
-                        + " jobs become dead letters. Where that is not possible, a cluster that"
-                        + " was bootstrapped with 0.6.0 or later keeps them, and rejects writes at"
-                        + " `retention.bytes`. With -1 they are removed like other records.");
+                            QueueHolds.SETTING,
+                            ConfigType.wholeNumber(QueueHolds.OFF, Long.MAX_VALUE),
+                            "How much longer than `retention.ms` a topic keeps the unfinished jobs"
+                                + " of share groups that set `share.delivery.delay.ms`, and all"
+                                + " records after them. Compaction waits as long. After that, and"
+                                + " at `retention.bytes`, the jobs become dead letters. Where that"
+                                + " is not possible, a cluster that was bootstrapped with 0.6.0 or"
+                                + " later keeps them, and rejects writes at `retention.bytes`. With"
+                                + " -1 they are removed like other records.")
+                    .defaultSince(
+                            FeatureLevel.METADATA_0_5,
+                            Long.toString(QueueHolds.DEFAULT_MILLIS),
+                            new DefaultChange.Note(
+                                    "-1 (none)",
+                                    "7776000000 (90 days)",
+                                    "[Keeps delayed"
+                                        + " jobs](../develop/queues.md#retention-of-delayed-jobs)"
+                                        + " beyond their topic's retention, after step 6"))
+                    .appliedByReader();
 
     public static final ConfigKey<Integer> MAX_BACKOFF =
             ConfigKey.of(
@@ -186,7 +201,8 @@ public final class ShareGroupKeys {
                             "false",
                             "Whether a dead letter has the key, value and headers of its record,"
                                     + " and not only its position.")
-                    .withDefaultNote("true; false in a cluster that was bootstrapped before 0.4.0");
+                    .enabledSince(
+                            FeatureLevel.METADATA_0_4, "Copies records into their dead letters");
 
     /** In the order of the reference. */
     static final List<ConfigKey<?>> ALL =
@@ -228,14 +244,12 @@ public final class ShareGroupKeys {
 
     /** The hold in effect. There is none while a leader of an earlier release could ignore it. */
     public static long retentionHoldMillis(Settings node, MetadataImage image) {
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
+        if (!image.cluster().supports(Capability.RETENTION_HOLDS)) {
             return QueueHolds.OFF;
         }
         return node.find(RETENTION_HOLD)
-                .orElse(
-                        image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_5)
-                                ? QueueHolds.DEFAULT_MILLIS
-                                : QueueHolds.OFF);
+                .or(() -> RETENTION_HOLD.changedDefaultIn(image.cluster()))
+                .orElse(QueueHolds.OFF);
     }
 
     /** The prefix that dead-letter topics need; empty if any name is allowed. */

@@ -1,6 +1,7 @@
 package io.kq.broker.config;
 
 import io.kq.metadata.image.BackupSettings;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.tier.TierMode;
@@ -29,11 +30,19 @@ public final class TieringKeys {
 
     public static final ConfigKey<Duration> DELETED_TOPIC_RETENTION =
             ConfigKey.absent(
-                    "remote.deleted.topic.retention",
-                    ConfigType.duration(Duration.ZERO, Duration.ofDays(365), "0 .. 365d"),
-                    "1d; 0 in a cluster created before 0.4.0 without the continuous backup",
-                    "How long a deleted topic can be restored from the object store. The active"
-                            + " controller's value at the time of the deletion applies.");
+                            "remote.deleted.topic.retention",
+                            ConfigType.duration(Duration.ZERO, Duration.ofDays(365), "0 .. 365d"),
+                            "How long a deleted topic can be restored from the object store. The"
+                                + " active controller's value at the time of the deletion applies.")
+                    .defaultSince(
+                            ChangedDefault.DELETED_TOPICS_KEPT.level(),
+                            "1d",
+                            new DefaultChange.Note(
+                                    "0 without the continuous backup",
+                                    "1d",
+                                    "Keeps [deleted"
+                                        + " topics](../operate/restore.md#restore-a-deleted-topic)"))
+                    .appliedByReader();
 
     public static final ConfigKey<Duration> DELETE_DELAY =
             ConfigKey.of(
@@ -76,11 +85,15 @@ public final class TieringKeys {
             ConfigKey.absent(
                             BackupSettings.KEEP_DELETED,
                             ConfigType.flag(),
-                            "true; false in a cluster created before 0.5.0",
                             "Whether restore points keep deleted records and topics until their"
                                 + " retention ends or they are purged. The active controller stores"
                                 + " its static value for all brokers, unless they have one.")
-                    .asClusterWide();
+                    .asClusterWide()
+                    .enabledSince(
+                            ChangedDefault.BACKUP_KEEPS_DELETED.level(),
+                            "Lets restore points undo deletions. [Change your erasure procedures"
+                                    + " first.](#restore-points-and-deletions)")
+                    .appliedByReader();
 
     public static final ConfigKey<Duration> BACKUP_COMPACTION_WAIT =
             ConfigKey.of(

@@ -2,7 +2,7 @@ package io.kq.broker.health;
 
 import io.kq.broker.tiering.StoreLock;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ public final class BackupFindings {
     static Optional<Finding> unprotected(HealthFacts facts) {
         MetadataImage image = facts.image();
         if (image.tiers().claim().isEmpty()
-                || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_4) {
+                || !image.cluster().supports(Capability.CONTINUOUS_BACKUP)) {
             return Optional.empty();
         }
         List<String> topics = image.unprotectedTopics();

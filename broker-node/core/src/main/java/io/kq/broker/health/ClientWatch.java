@@ -10,7 +10,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.GroupActivity;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.runtime.Bugs;
@@ -64,7 +64,7 @@ public final class ClientWatch {
     public NodeReport addTo(NodeReport report) {
         // A broker's own findings end with its return, which may be before the next sample.
         sampleBrokers();
-        boolean mayWarn = metadata.image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
+        boolean mayWarn = metadata.image().cluster().hasDefault(ChangedDefault.CLIENT_FINDINGS);
         return report.withFindings(findings.of(now(), nodeId, mayWarn, this::isUnavailable));
     }
 

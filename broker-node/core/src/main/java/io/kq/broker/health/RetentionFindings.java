@@ -2,7 +2,7 @@ package io.kq.broker.health;
 
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.StaticRetention;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class RetentionFindings {
                                 + " has "
                                 + text(first.getValue().settingsUnlike(longest))
                                 + ".",
-                        image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4)
+                        image.cluster().hasDefault(ChangedDefault.LONGEST_RETENTION)
                                 ? "All brokers apply the longest, " + wanted + "."
                                 : "As a leader it deletes records that the others would keep.",
                         "give every broker the same retention in its settings",

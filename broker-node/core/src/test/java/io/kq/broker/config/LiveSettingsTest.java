@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.Settings.Setting;
+import io.kq.metadata.image.ImageRecords;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
@@ -90,10 +93,39 @@ class LiveSettingsTest {
                 .hasMessageContaining(why);
     }
 
+    private static Map<ConfigKey<?>, String> defaultsOf(int createdAt) {
+        return KeyCatalog.changedDefaultsOf(
+                ImageRecords.restore(
+                                List.of(new FeatureLevelChanged(FeatureLevel.DEFAULTS, createdAt)),
+                                1,
+                                1)
+                        .cluster());
+    }
+
+    /** The released lists: a setting that joins one changes what `kq configs` shows. */
+    @Test
+    void eachReleaseAddsItsDefaultsToThoseOfEarlierOnes() {
+        assertThat(defaultsOf(6)).isEmpty();
+        assertThat(defaultsOf(7))
+                .containsOnlyKeys(
+                        BoundKeys.OFFSETS_EVICTION,
+                        GroupKeys.CONSUMER_OFFSET_RESET,
+                        BoundKeys.MAX_STORE_BYTES,
+                        SchemaKeys.MAX_BYTES);
+        assertThat(defaultsOf(8))
+                .hasSize(6)
+                .containsEntry(ShareGroupKeys.FAIR_DELIVERY, "true")
+                .containsEntry(ShareGroupKeys.DEAD_LETTER_COPY, "true");
+        assertThat(defaultsOf(9))
+                .hasSize(8)
+                .containsEntry(DiskKeys.STALL_FENCING, "true")
+                .containsEntry(DiskKeys.SLOW_DEMOTION, "true");
+    }
+
     @Test
     void onlyANewClustersRegistryIsLimitedByTheHeap() {
         assertThat(SchemaKeys.bytesMax(live.now())).isEqualTo(128L << 20);
-        live.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
+        live.addDefaults(defaultsOf(FeatureLevel.METADATA_0_3));
         assertThat(SchemaKeys.bytesMax(live.now()))
                 .isEqualTo(Runtime.getRuntime().maxMemory() / 16);
     }
@@ -103,17 +135,17 @@ class LiveSettingsTest {
         ConfigKey<Boolean> key = BoundKeys.OFFSETS_EVICTION;
         assertThat(live.now().find(key)).as("an upgraded cluster").isEmpty();
 
-        live.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
+        live.addDefaults(defaultsOf(FeatureLevel.METADATA_0_3));
         assertThat(live.now().find(key)).hasValue(true);
         live.set(Map.of(key.name(), "false"), Map.of());
-        live.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
+        live.addDefaults(defaultsOf(FeatureLevel.METADATA_0_3));
         assertThat(live.now().find(key)).hasValue(false);
 
         LiveSettings fromFile =
                 new LiveSettings(
                         ConfigSources.ofNode()
                                 .read(Optional.empty(), Map.of(), List.of(key.name() + "=false")));
-        fromFile.addDefaults(KeyCatalog.DEFAULTS_SINCE_0_3);
+        fromFile.addDefaults(defaultsOf(FeatureLevel.METADATA_0_3));
         assertThat(fromFile.now().find(key)).hasValue(false);
     }
 }

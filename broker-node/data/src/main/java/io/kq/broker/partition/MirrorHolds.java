@@ -6,7 +6,7 @@ import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -50,7 +50,7 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
     public static long compactableEnd(TopicIdPartition partition, MetadataImage image) {
         Optional<TopicImage> topic = image.topic(partition.topicId());
         MirroredTopic copy = topic.flatMap(TopicImage::mirror).orElse(null);
-        if (copy == null || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
+        if (copy == null || !image.cluster().supports(Capability.MIRROR_SAFEGUARDS)) {
             return Long.MAX_VALUE;
         }
         if (!copy.isReadOnly()) {

@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
@@ -27,7 +27,7 @@ final class ReplicaSelector {
             String listener,
             IntPredicate subscribed) {
         // A follower of an older version would send the consumer straight back.
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_SCALE
+        if (!image.cluster().supports(Capability.FOLLOWER_READS)
                 || rack.isEmpty()
                 || isInRack(image, partition.leader(), rack)) {
             return OptionalInt.empty();

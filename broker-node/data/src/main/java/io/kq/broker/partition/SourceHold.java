@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorNotes;
@@ -24,7 +24,7 @@ public record SourceHold(long offset, RetentionPolicy overrides) {
 
     /** A mirror that skips the topic configs leaves the retention to the operator. */
     public static boolean appliesTo(TopicImage topic, MetadataImage image) {
-        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5
+        return image.cluster().supports(Capability.MIRROR_SAFEGUARDS)
                 && topic.mirror()
                         .filter(copy -> copy.isReadOnly() && copy.keepDeleted())
                         .map(MirroredTopic::mirror)

@@ -9,7 +9,7 @@ import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -68,7 +68,8 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
 
     LogConfig logConfig(TopicImage topic, MetadataImage image) {
         // Rolling by timestamps lets retention delete backdated records earlier.
-        boolean agesByTimestamp = image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6);
+        boolean agesByTimestamp =
+                image.cluster().hasDefault(ChangedDefault.SEGMENT_AGE_BY_TIMESTAMP);
         long messageBytesMax = number(TopicConfig.MAX_MESSAGE_BYTES, topic);
         return new LogConfig(
                 (int) number(TopicConfig.SEGMENT_BYTES, topic),

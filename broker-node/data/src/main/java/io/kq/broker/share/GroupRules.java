@@ -8,7 +8,7 @@ import io.kq.broker.partition.core.share.Fairness;
 import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.acl.AclClient;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.ResourceType;
@@ -54,11 +54,11 @@ public final class GroupRules {
 
     /** Whether fair delivery is enabled, and every node can read what it stores. */
     public boolean isFair() {
-        return config().fairDelivery() && isUpgraded();
+        return config().fairDelivery() && supportsScheduling();
     }
 
-    private boolean isUpgraded() {
-        return metadata.get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_4;
+    private boolean supportsScheduling() {
+        return metadata.get().cluster().supports(Capability.JOB_SCHEDULING);
     }
 
     public ShareGroupConfig config() {
@@ -92,8 +92,10 @@ public final class GroupRules {
                 config.renewEnabled(),
                 config.deadLetters().isPresent(),
                 backoff,
-                config.fairDelivery() && isUpgraded() ? topicRules(topicId).fairness() : null,
-                isUpgraded(),
+                config.fairDelivery() && supportsScheduling()
+                        ? topicRules(topicId).fairness()
+                        : null,
+                supportsScheduling(),
                 deferral(config, topicId));
     }
 
@@ -103,7 +105,7 @@ public final class GroupRules {
 
     private Deferral deferral(ShareGroupConfig config, UUID topicId) {
         long delayMillis = config.deliveryDelayMillis();
-        return (delayMillis != Deferral.NO_DELAYS || config.orderedByKey()) && isUpgraded()
+        return (delayMillis != Deferral.NO_DELAYS || config.orderedByKey()) && supportsScheduling()
                 ? new Deferral(
                         delayMillis, lifetime(topicId).delayMillisMax(), config.orderedByKey())
                 : Deferral.NONE;

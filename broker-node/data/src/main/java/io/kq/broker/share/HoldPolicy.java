@@ -2,7 +2,7 @@ package io.kq.broker.share;
 
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
@@ -44,7 +44,7 @@ public record HoldPolicy(
         return new HoldPolicy(
                 millis,
                 millis != QueueHolds.OFF
-                        && image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6),
+                        && image.cluster().hasDefault(ChangedDefault.STRICT_JOB_HOLDS),
                 stored,
                 copied.isPresent());
     }

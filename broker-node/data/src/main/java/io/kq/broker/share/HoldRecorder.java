@@ -7,7 +7,7 @@ import io.kq.broker.share.HoldingGroups.Lookup;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.JobHolders;
@@ -100,7 +100,7 @@ final class HoldRecorder {
     }
 
     private static boolean isSupported(MetadataImage image) {
-        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+        return image.cluster().supports(Capability.RECORDED_JOB_HOLDS);
     }
 
     private CompletableFuture<Void> store(Lookup lookup) {

@@ -6,7 +6,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.GroupConfigsImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.runtime.Bugs;
@@ -166,7 +166,7 @@ final class HoldingGroups {
         Set<String> ids = new TreeSet<>(delaying);
         ids.addAll(named);
         responses.keySet().retainAll(ids);
-        boolean recording = image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+        boolean recording = image.cluster().supports(Capability.RECORDED_JOB_HOLDS);
         List<CompletableFuture<Group>> all = new ArrayList<>();
         for (String id : ids) {
             boolean recorded = recording && (named.contains(id) || responses.containsKey(id));

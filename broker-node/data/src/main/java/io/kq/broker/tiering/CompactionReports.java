@@ -6,7 +6,7 @@ import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.TopicConfig;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class CompactionReports {
     /** A report that fails is repeated by a later step. */
     void step() {
         MetadataImage image = services.image().get();
-        if (!sent.isDone() || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_3) {
+        if (!sent.isDone() || !image.cluster().supports(Capability.TIERED_STORAGE)) {
             return;
         }
         sent =

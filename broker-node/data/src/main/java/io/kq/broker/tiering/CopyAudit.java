@@ -9,7 +9,7 @@ import io.kq.log.remote.format.ObjectFooter;
 import io.kq.log.remote.format.ObjectFooter.Block;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.tier.TierPointer;
 import java.io.IOException;
@@ -160,7 +160,8 @@ final class CopyAudit {
         problem = lossOf(key);
         LOG.warn("An object is missing or damaged, uploading its records again key={}", key);
         int level = services.image().get().cluster().metadataVersion();
-        return new ObjectRepair(log, stored, level >= FeatureLevel.METADATA_0_5).run(object);
+        return new ObjectRepair(log, stored, Capability.PADDED_OBJECTS.isSupportedAt(level))
+                .run(object);
     }
 
     /** Compares one page of the listing with the manifest. */

@@ -3,7 +3,7 @@ package io.kq.broker.tiering;
 import io.kq.log.remote.ObjectStore;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.backup.ClusterBackup;
 
 /**
@@ -15,8 +15,7 @@ public record ExpiredEnd(ObjectStore store, TierKeys keys) {
 
     /** Whether it accounts for every sweep since a point's cut. */
     public static boolean isRecordedFor(ClusterBackup point) {
-        return point.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0)
-                >= FeatureLevel.METADATA_0_6;
+        return Capability.RECORDED_EXPIRY.isSupportedBy(point);
     }
 
     /** Returns 0 if nothing has expired. */

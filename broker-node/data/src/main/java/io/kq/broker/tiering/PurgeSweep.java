@@ -7,7 +7,7 @@ import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.ManifestDraft;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
@@ -65,8 +65,7 @@ final class PurgeSweep {
      * later.
      */
     boolean isDue(long purgedEnd, Moment now) {
-        boolean mayTrim =
-                services.image().get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+        boolean mayTrim = services.image().get().cluster().supports(Capability.OBJECT_TRIMMING);
         if ((since == null || problem.isPresent())
                 && purgedEnd > 0
                 && (purgedEnd != endOffset || mayTrim != trims)) {

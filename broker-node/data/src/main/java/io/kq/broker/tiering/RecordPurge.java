@@ -2,7 +2,7 @@ package io.kq.broker.tiering;
 
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +26,7 @@ public record RecordPurge(
         return new RecordPurge(
                 topicId,
                 nowMillis,
-                Optional.of(cluster.id())
-                        .filter(id -> cluster.metadataVersion() >= FeatureLevel.METADATA_0_6),
+                Optional.of(cluster.id()).filter(id -> cluster.supports(Capability.PURGE_AUTHORS)),
                 startOffsets);
     }
 

@@ -4,7 +4,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.StaticRetention;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import org.slf4j.Logger;
@@ -55,7 +55,7 @@ public final class RetentionReport {
     }
 
     private boolean isNeeded(MetadataImage image) {
-        return image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4
+        return image.cluster().supports(Capability.RECORDED_RETENTION)
                 && image.brokers().containsKey(nodeId)
                 && !StaticRetention.recordedIn(image.brokerConfigs().of(nodeId)).equals(own);
     }

@@ -7,7 +7,7 @@ import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierEntry;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +117,7 @@ final class SweepLimit {
                         && haveListedExpired(stored, pins, start, older, now))) {
             return false;
         }
-        if (services.image().get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_6) {
+        if (services.image().get().cluster().supports(Capability.RECORDED_EXPIRY)) {
             new ExpiredEnd(services.store(), keys).raiseTo(start);
         }
         return true;

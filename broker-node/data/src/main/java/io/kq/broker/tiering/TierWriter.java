@@ -11,7 +11,7 @@ import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -347,7 +347,7 @@ final class TierWriter {
         TierKeys keys = TierKeys.of(log.id(), pointer);
         boolean erases = !BackupSettings.keepsDeleted(image);
         if (erases
-                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5
+                && image.cluster().supports(Capability.BACKUP_SETTINGS)
                 && !retentionChanges.isShared()) {
             if (!ownership.check(now)) {
                 return false;

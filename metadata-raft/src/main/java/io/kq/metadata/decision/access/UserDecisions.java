@@ -4,8 +4,8 @@ import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.decision.Decision;
 import io.kq.metadata.decision.Turn;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.DecoySecret;
-import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.DecoySecretCreated;
 import io.kq.metadata.record.MetadataRecord.ScramCredentialChanged;
@@ -27,7 +27,7 @@ public final class UserDecisions {
     public static boolean needsDecoySecret(MetadataImage image) {
         return image.users().decoySecret().isEmpty()
                 && !image.users().byName().isEmpty()
-                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3;
+                && image.cluster().supports(Capability.DECOY_SECRET);
     }
 
     /** Creates that secret, if it is still needed. */
@@ -46,7 +46,7 @@ public final class UserDecisions {
     public static boolean acceptsFirstUsers(MetadataImage image) {
         return image.users().decoySecret().isEmpty()
                 && image.users().byName().isEmpty()
-                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_3;
+                && image.cluster().supports(Capability.DECOY_SECRET);
     }
 
     /** Creates all of these users at once, if the cluster {@link #acceptsFirstUsers}. */

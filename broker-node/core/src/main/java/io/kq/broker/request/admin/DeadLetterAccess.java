@@ -12,7 +12,7 @@ import io.kq.broker.request.Resource;
 import io.kq.broker.share.ShareGroupConfig.DeadLetters;
 import io.kq.broker.share.codec.DeadLetterAuthor;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclClient;
@@ -98,7 +98,7 @@ public final class DeadLetterAccess {
     }
 
     private Map<String, Optional<String>> authorChange(Optional<AclClient> author) {
-        return metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_4
+        return !metadata.image().cluster().supports(Capability.DEAD_LETTER_AUTHORS)
                 ? Map.of()
                 : Map.of(DeadLetterAuthor.KEY, author.map(DeadLetterAuthor::format));
     }

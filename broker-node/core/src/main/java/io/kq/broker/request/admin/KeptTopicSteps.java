@@ -13,7 +13,7 @@ import io.kq.metadata.decision.RestoreTopic;
 import io.kq.metadata.image.KeptTopics;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.GroupPositions;
 import io.kq.protocol.tier.KeptTopic;
@@ -62,7 +62,7 @@ final class KeptTopicSteps {
         TopicImage topic = image.topic(deletion.name()).orElse(null);
         if (topic == null
                 || deletion.validateOnly()
-                || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5
+                || !image.cluster().supports(Capability.DELETED_TOPIC_POSITIONS)
                 || KeptTopicDecisions.keepTime(topic, keepDeleted, image).isZero()) {
             return voter.submit(Optional.of(requestId), deletion);
         }

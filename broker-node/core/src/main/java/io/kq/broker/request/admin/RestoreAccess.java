@@ -6,7 +6,6 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclFilter;
@@ -44,7 +43,11 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
             // The records come under the ACLs of the new name.
             context.require(Operation.FETCH, Resource.topic(name));
         }
-        if (restricted.orElse(image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_6))) {
+        boolean byDefault =
+                AccessKeys.AUTHORIZATION_RESTORE_RESTRICTED
+                        .changedDefaultIn(image.cluster())
+                        .orElse(false);
+        if (restricted.orElse(byDefault)) {
             // A caller who may change ACLs already controls who reads what.
             context.require(Operation.RESTORE_TOPICS, Resource.CLUSTER);
         }

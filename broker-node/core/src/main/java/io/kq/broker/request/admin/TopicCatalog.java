@@ -8,7 +8,7 @@ import io.kq.broker.request.Resource;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
@@ -92,7 +92,7 @@ public final class TopicCatalog {
         CompletableFuture<Map<String, RejectedException>> ordinary =
                 autoCreation.create(context, missing);
         if (!missing.contains(OffsetsTopic.NAME)
-                || image.cluster().metadataVersion() < FeatureLevel.METADATA_0_3) {
+                || !image.cluster().supports(Capability.OFFSETS_TOPIC)) {
             return ordinary;
         }
         return ordinary.thenCombine(

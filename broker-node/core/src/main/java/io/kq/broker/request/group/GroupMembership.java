@@ -8,7 +8,7 @@ import io.kq.metadata.coordinator.MemberStream;
 import io.kq.metadata.heartbeat.HeartbeatReply;
 import io.kq.metadata.heartbeat.MemberHeartbeat;
 import io.kq.metadata.heartbeat.PollingMembers;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclClient;
@@ -83,7 +83,7 @@ public final class GroupMembership {
      * it. The pattern must then be passed to {@link #authorize}.
      */
     public Optional<AclClient> patternClient(RequestContext context) {
-        return coordinators.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_3
+        return coordinators.image().cluster().supports(Capability.PATTERN_AUTHORIZATION)
                 ? context.aclClient()
                 : Optional.empty();
     }

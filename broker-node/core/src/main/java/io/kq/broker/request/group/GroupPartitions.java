@@ -3,7 +3,7 @@ package io.kq.broker.request.group;
 import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.metadata.shard.OffsetAuthor;
 import io.kq.protocol.ErrorCode;
@@ -67,7 +67,7 @@ public final class GroupPartitions {
      * Whether negative offsets may be stored. Older coordinators would pass them to gRPC clients.
      */
     boolean storesNegativeOffsets() {
-        return image.get().cluster().metadataVersion() >= FeatureLevel.METADATA_0_3;
+        return image.get().cluster().supports(Capability.NEGATIVE_OFFSETS);
     }
 
     int leaderEpoch(TopicIdPartition partition) {

@@ -1,7 +1,7 @@
 package io.kq.broker.request.group;
 
 import io.kq.broker.request.RequestContext;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.sharegroup.ShareGroupCoordinator;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -35,10 +35,8 @@ record ShareGroupRouter(Coordinators coordinators) {
 
     private int shardOf(String groupId) {
         int shard = coordinators.shardOf(GroupLimits.groupId(groupId));
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_3,
-                coordinators.image().cluster().metadataVersion(),
-                "A share group");
+        Capability.SHARE_GROUPS.require(
+                coordinators.image().cluster().metadataVersion(), "A share group");
         return shard;
     }
 }

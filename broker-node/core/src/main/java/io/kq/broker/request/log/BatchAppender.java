@@ -7,7 +7,7 @@ import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.request.LogTraffic;
 import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerTable;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
@@ -146,8 +146,7 @@ public final class BatchAppender {
     private void requireReplicable(BatchBytes batch) {
         int limit = MessageLimits.ORDINARY_BATCH_BYTES_MAX;
         if (batch.sizeBytes() > limit
-                && resources.metadata().image().cluster().metadataVersion()
-                        < FeatureLevel.METADATA_KAFKA) {
+                && !resources.metadata().image().cluster().supports(Capability.LARGE_BATCHES)) {
             throw new RejectedException(
                             ErrorCode.MESSAGE_TOO_LARGE,
                             "a batch of "

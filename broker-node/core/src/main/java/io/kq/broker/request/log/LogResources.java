@@ -6,7 +6,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.LogTraffic;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -43,11 +43,11 @@ record LogResources(
      * @throws RejectedException UPGRADE_NEEDED
      */
     void requireTransactions() {
-        if (metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_TRANSACTIONS) {
+        if (!metadata.image().cluster().supports(Capability.TRANSACTIONS)) {
             throw new RejectedException(
                     ErrorCode.UPGRADE_NEEDED,
                     "transactions need metadata version "
-                            + FeatureLevel.METADATA_TRANSACTIONS
+                            + Capability.TRANSACTIONS.level()
                             + "; run 'kq cluster upgrade'");
         }
     }

@@ -10,7 +10,7 @@ import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.MetadataOperation.CreateAcls;
 import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
@@ -77,8 +77,7 @@ public final class AclAdmin {
                 () -> {
                     // An older controller would drop the host, and allow all hosts.
                     if (operation.bindings().stream().anyMatch(AclBinding::isExtended)) {
-                        FeatureLevel.require(
-                                FeatureLevel.METADATA_0_3,
+                        Capability.EXTENDED_ACLS.require(
                                 metadata.image().cluster().metadataVersion(),
                                 "An ACL with a host, a principal other than a user, or a type or"
                                         + " operation of delegation tokens or two-phase commits");
@@ -89,7 +88,7 @@ public final class AclAdmin {
 
     /** Whether the cluster can store {@linkplain AclBinding#isExtended extended} ACLs. */
     public boolean storesExtended() {
-        return metadata.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_3;
+        return metadata.image().cluster().supports(Capability.EXTENDED_ACLS);
     }
 
     /** Deletes the ACLs that match any filter, and replies with them. */

@@ -10,7 +10,7 @@ import io.kq.broker.request.admin.Applied;
 import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.AlterMemberships;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.Principal;
@@ -63,10 +63,8 @@ public final class MembershipAdmin {
                 () -> {
                     operation.added().forEach(MembershipAdmin::checkNames);
                     operation.removed().forEach(MembershipAdmin::checkNames);
-                    FeatureLevel.require(
-                            FeatureLevel.METADATA_0_4,
-                            metadata.image().cluster().metadataVersion(),
-                            "A user group");
+                    Capability.USER_GROUPS.require(
+                            metadata.image().cluster().metadataVersion(), "A user group");
                     return changes.submit(context, requestId, operation);
                 });
     }

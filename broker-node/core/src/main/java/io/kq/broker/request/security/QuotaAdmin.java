@@ -9,7 +9,7 @@ import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
 import io.kq.metadata.decision.access.QuotaDecisions;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.quota.Quota;
@@ -66,7 +66,7 @@ public final class QuotaAdmin {
     /** Until the upgrade is finished, the controller may know only byte rates. */
     private AlterQuotas forController(AlterQuotas operation) {
         int version = metadata.image().cluster().metadataVersion();
-        if (version >= FeatureLevel.METADATA_0_3) {
+        if (Capability.REQUEST_QUOTAS.isSupportedAt(version)) {
             return operation;
         }
         Map<String, Optional<Double>> kept = new TreeMap<>();
@@ -79,8 +79,7 @@ public final class QuotaAdmin {
                                 QuotaDecisions.check(name, value);
                                 kept.put(name, value);
                             } else if (value.isPresent()) {
-                                FeatureLevel.require(
-                                        FeatureLevel.METADATA_0_3, version, "The quota " + name);
+                                Capability.REQUEST_QUOTAS.require(version, "The quota " + name);
                             }
                         });
         return new AlterQuotas(operation.entity(), kept, operation.validateOnly());

@@ -10,7 +10,7 @@ import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.image.UsersImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.backup.ClusterBackup;
@@ -58,10 +58,8 @@ public final class UserAdmin {
                                         + " character, and must not be blank, '*' or 'ANONYMOUS'.");
                     }
                     // A controller that runs an older release does not know the forwarded call.
-                    FeatureLevel.require(
-                            FeatureLevel.METADATA_KAFKA,
-                            metadata.image().cluster().metadataVersion(),
-                            "SCRAM");
+                    Capability.SCRAM_USERS.require(
+                            metadata.image().cluster().metadataVersion(), "SCRAM");
                     return changes.submit(context, requestId, operation);
                 });
     }

@@ -28,7 +28,7 @@ import io.kq.broker.share.ShareReport;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.SharePosition;
@@ -224,8 +224,7 @@ public final class ShareRequests implements AutoCloseable {
         if (GroupLimits.text("member_id", memberId, MEMBER_ID_CHARS_MAX).isEmpty()) {
             throw GroupLimits.invalid("member_id", "The member id must not be empty.");
         }
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_3, image().cluster().metadataVersion(), "A share group");
+        Capability.SHARE_GROUPS.require(image().cluster().metadataVersion(), "A share group");
     }
 
     /**
@@ -259,8 +258,7 @@ public final class ShareRequests implements AutoCloseable {
         if (one.delayMillis() == Acknowledgement.GROUP_BACKOFF) {
             return;
         }
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_4, image().cluster().metadataVersion(), "A retry delay");
+        Capability.RETRY_DELAYS.require(image().cluster().metadataVersion(), "A retry delay");
         int max = host.settings().get().get(ShareGroupKeys.MAX_BACKOFF);
         if (one.type() != AcknowledgeType.RELEASE) {
             throw GroupLimits.invalid("retry_delay_ms", "Only a release can have a retry delay.");
@@ -342,8 +340,7 @@ public final class ShareRequests implements AutoCloseable {
      */
     public CompletableFuture<Long> endBackoffs(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_4, image().cluster().metadataVersion(), "Ending backoffs");
+        Capability.RETRY_DELAYS.require(image().cluster().metadataVersion(), "Ending backoffs");
         return local.router()
                 .endBackoffs(groupId, starts)
                 .thenApply(all -> all.values().stream().mapToLong(ShareRequests::waiting).sum());
@@ -369,7 +366,7 @@ public final class ShareRequests implements AutoCloseable {
             @Override
             public CompletableFuture<Map<TopicIdPartition, SharePosition>> positions(
                     String groupId, Map<TopicIdPartition, ShareStart> starts) {
-                return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5
+                return image().cluster().supports(Capability.FINISHED_JOBS)
                         ? local.router().positions(groupId, starts)
                         : ShareProgress.super.positions(groupId, starts);
             }

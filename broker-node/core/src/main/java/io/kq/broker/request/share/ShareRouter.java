@@ -19,7 +19,7 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
@@ -225,7 +225,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
      * that fails, their locks expire.
      */
     void returnUnsent(UnsentRecords unsent) {
-        if (host.metadata().image().cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
+        if (!host.metadata().image().cluster().supports(Capability.UNSENT_RECORDS)) {
             return;
         }
         TopicIdPartition id = unsent.key().partition();

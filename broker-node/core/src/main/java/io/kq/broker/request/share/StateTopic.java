@@ -11,7 +11,8 @@ import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.ShareStateTopic;
@@ -76,7 +77,10 @@ final class StateTopic {
     private boolean applies(ConfigKey<?> key, Settings settings) {
         Settings.Setting setting = settings.all().get(key);
         return (setting != null && setting.origin() != Settings.Origin.DEFAULT)
-                || !host.metadata().image().cluster().hasDefaultsOf(FeatureLevel.METADATA_0_4);
+                || !host.metadata()
+                        .image()
+                        .cluster()
+                        .hasDefault(ChangedDefault.STATE_TOPIC_FOLLOWS_CLUSTER);
     }
 
     /**
@@ -98,7 +102,7 @@ final class StateTopic {
         MetadataImage image = host.metadata().image();
         return (command.kind() == StateCommand.Kind.CLAIM
                         || command.kind() == StateCommand.Kind.WRITE)
-                && image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4
+                && image.cluster().supports(Capability.SYNCED_SHARE_STATE)
                 && image.topic(command.key().partition().topicId())
                         .filter(host.partitions().topicSettings()::syncsEachWrite)
                         .isPresent();

@@ -10,7 +10,7 @@ import io.kq.broker.request.Resource;
 import io.kq.broker.request.group.GroupLimits;
 import io.kq.broker.request.group.GroupPartitions;
 import io.kq.broker.request.group.NamedPartition;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.Transaction;
 import io.kq.metadata.transaction.TransactionErrors;
@@ -147,7 +147,7 @@ public final class TransactionAdmin {
         Selection selected = selection(context, filter);
         List<Listed> found = new ArrayList<>();
         CompletableFuture<Void> done = completedFuture(null);
-        if (router.image().cluster().metadataVersion() >= FeatureLevel.METADATA_TRANSACTIONS) {
+        if (router.image().cluster().supports(Capability.TRANSACTIONS)) {
             for (int shard : shards) {
                 done =
                         done.thenCompose(

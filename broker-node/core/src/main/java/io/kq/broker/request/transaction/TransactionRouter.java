@@ -14,7 +14,7 @@ import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.TransactionalOffsets;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.transaction.Marker;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.ProducerEpoch;
@@ -77,10 +77,7 @@ public final class TransactionRouter implements TransactionEnlister {
 
     /** Older nodes do not serve these calls, so the level is checked before any is made. */
     void requireFeature() {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_TRANSACTIONS,
-                image().cluster().metadataVersion(),
-                "A transaction");
+        Capability.TRANSACTIONS.require(image().cluster().metadataVersion(), "A transaction");
     }
 
     /**

@@ -6,8 +6,8 @@ import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.ControllerTerm;
-import io.kq.metadata.record.FeatureLevel;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +25,7 @@ record BackupPosition(StoredBackups backups) {
 
     /** Called before each upload, so that no backup is ahead of the position. */
     void record(ClusterInfo cluster) throws ObjectStoreException {
-        if (cluster.metadataVersion() >= FeatureLevel.METADATA_0_6) {
+        if (cluster.supports(Capability.CONTROLLER_TERMS)) {
             String position = positionAt(cluster.lastBatchSequence(), cluster);
             backups.store()
                     .put(PREFIX + cluster.id(), ObjectContent.of(position.getBytes(US_ASCII)));

@@ -8,7 +8,7 @@ import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigResource;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.Quantity;
@@ -82,12 +82,11 @@ public final class BackupSwitch {
         dueNanos = clock.nanoTime() + RETRY.toNanos();
         String name = next.get().getKey();
         try {
-            FeatureLevel.require(
+            Capability needed =
                     name.equals(TierMode.BACKUP_SETTING)
-                            ? FeatureLevel.METADATA_0_4
-                            : FeatureLevel.METADATA_0_5,
-                    now.cluster().metadataVersion(),
-                    name);
+                            ? Capability.CONTINUOUS_BACKUP
+                            : Capability.BACKUP_SETTINGS;
+            needed.require(now.cluster().metadataVersion(), name);
             ClusterExport.await(
                     configs.alter(
                             RequestContext.internal("backup", clock),

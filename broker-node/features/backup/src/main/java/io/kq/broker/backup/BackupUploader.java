@@ -2,7 +2,7 @@ package io.kq.broker.backup;
 
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.restore.MetadataBackup;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.backup.ClusterBackup;
@@ -84,12 +84,7 @@ public final class BackupUploader {
     /** Uploads a backup if one is due. */
     public void step() throws InterruptedException {
         Optional<MetadataImage> image =
-                controlled
-                        .get()
-                        .filter(
-                                now ->
-                                        now.cluster().metadataVersion()
-                                                >= FeatureLevel.METADATA_0_3);
+                controlled.get().filter(now -> now.cluster().supports(Capability.TIERED_STORAGE));
         if (image.isEmpty()) {
             uploaded = null;
             groups = null;

@@ -1,6 +1,6 @@
 package io.kq.broker.backup;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
@@ -21,8 +21,7 @@ public final class Coverage {
 
     /** False below {@code metadata.version} 8. */
     public static boolean recordsLogEnds(ClusterBackup backup) {
-        return backup.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0)
-                >= FeatureLevel.METADATA_0_4;
+        return Capability.RECORDED_LOG_ENDS.isSupportedBy(backup);
     }
 
     /** Whether its cluster had {@code remote.backup.enable}. */

@@ -1,7 +1,7 @@
 package io.kq.broker.backup;
 
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class CutTolerance {
             Set<TopicIdPartition> unavailable, MetadataImage image, long nowNanos) {
         offlineSinceNanos.keySet().retainAll(unavailable);
         unavailable.forEach(id -> offlineSinceNanos.putIfAbsent(id, nowNanos));
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_5) {
+        if (!image.cluster().supports(Capability.PARTIAL_RESTORE_POINTS)) {
             return Set.of();
         }
         return offlineSinceNanos.entrySet().stream()

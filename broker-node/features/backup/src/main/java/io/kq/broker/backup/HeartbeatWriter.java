@@ -3,7 +3,7 @@ package io.kq.broker.backup;
 import io.kq.broker.tiering.StoreLock;
 import io.kq.log.remote.ObjectStoreException;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,7 +50,7 @@ public final class HeartbeatWriter {
         Optional<MetadataImage> image =
                 controlled
                         .get()
-                        .filter(now -> now.cluster().metadataVersion() >= FeatureLevel.METADATA_0_4)
+                        .filter(now -> now.cluster().supports(Capability.CLUSTER_HEARTBEAT))
                         .filter(now -> now.tiers().claim().isPresent());
         long nowNanos = clock.nanoTime();
         if (image.isEmpty() || nowNanos - dueNanos < 0) {
@@ -86,7 +86,7 @@ public final class HeartbeatWriter {
     private void probe(MetadataImage image) throws ObjectStoreException {
         StoreLock lock = new StoreLock(heartbeat.store());
         locked = lock.probe();
-        if (image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5) {
+        if (image.cluster().supports(Capability.OBJECT_LOCK_MARK)) {
             lock.setMarked(locked);
         }
     }

@@ -8,7 +8,7 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
@@ -185,7 +185,7 @@ public final class PointWriter {
                                         .manifest(pointer)
                                         .epochAt(offset));
         Optional<PointNote> note = Optional.empty();
-        if (image.cluster().metadataVersion() >= FeatureLevel.METADATA_0_5) {
+        if (image.cluster().supports(Capability.PARTIAL_RESTORE_POINTS)) {
             note = Optional.of(review.of(cut, point, clock.epochMillis()));
             if (!tolerance.accepts(note.get().trimmed(), clock.nanoTime())) {
                 LOG.info("Records of a cut were deleted before their upload, cutting again");

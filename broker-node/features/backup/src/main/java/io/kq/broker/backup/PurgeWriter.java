@@ -7,7 +7,7 @@ import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -59,10 +59,7 @@ public record PurgeWriter(
         if (!image.brokerConfigs().backsUp()) {
             throw noBackup();
         }
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_5,
-                image.cluster().metadataVersion(),
-                "Purging deleted records");
+        Capability.PURGES.require(image.cluster().metadataVersion(), "Purging deleted records");
         List<TierId> ended = endedTiers(topic, image);
         Map<TopicIdPartition, Long> starts = starts(topic, image, !ended.isEmpty());
         List<String> remaining = new ArrayList<>(removedKeys(topic, starts, image));
@@ -85,7 +82,7 @@ public record PurgeWriter(
                             "The purge was not confirmed: " + e.getMessage() + ". Repeat it.")
                     .indefinite();
         }
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_0_6) {
+        if (!image.cluster().supports(Capability.OBJECT_TRIMMING)) {
             remaining.add(
                     "Purged records that share an object with later ones stay in it until"
                             + " metadata.version is 10: repeat the purge after the upgrade.");

@@ -9,7 +9,7 @@ import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.schema.PendingRestore;
 import io.kq.log.layout.StoreLayout;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.BackupFile;
@@ -332,8 +332,7 @@ public final class ClusterRestore {
                         .firstState()
                         .write(node.raftDirectory());
             }
-            if (backup.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0)
-                    >= FeatureLevel.METADATA_SCHEMAS) {
+            if (Capability.SCHEMA_REGISTRY.isSupportedBy(backup)) {
                 Files.createDirectories(node.directories().get(0));
                 new PendingRestore(node.directories().get(0)).write(backup);
             }

@@ -9,7 +9,7 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.TierKeys;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.config.TopicConfig;
@@ -87,7 +87,7 @@ final class LaterTopics {
                         keys.isEmpty() ? newest : new StoredPurges(store).applyTo(newest));
         for (String prefix : survey.unknownPrefixes()) {
             Matcher parts = PREFIX.matcher(prefix);
-            if (!later.hasLevel(FeatureLevel.METADATA_0_4)
+            if (!Capability.RESTORABLE_TOPICS.isSupportedBy(restored)
                     || !parts.matches()
                     || !later.add(
                             new TierId(
@@ -145,7 +145,7 @@ final class LaterTopics {
         }
         topics.add(
                 topic.with(
-                        hasLevel(FeatureLevel.METADATA_0_5)
+                        Capability.DELETED_TOPIC_POSITIONS.isSupportedBy(restored)
                                 ? rewound(topic.details(), formerId, tier)
                                 : KeptTopic.Details.NONE));
         for (int i = 0; i < topic.partitionCount(); i++) {
@@ -279,9 +279,5 @@ final class LaterTopics {
             StoredTier.rethrowUnlessDamage(e);
             return Optional.empty();
         }
-    }
-
-    private boolean hasLevel(int level) {
-        return restored.rules().featureLevels().getOrDefault(FeatureLevel.METADATA, 0) >= level;
     }
 }

@@ -3,7 +3,8 @@ package io.kq.broker.restore;
 import io.kq.broker.backup.Coverage;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.StaticRetention;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.BrokerSetting;
@@ -34,7 +35,7 @@ record RestoredRetention(
 
     /** {@code own} is that of node {@code nodeId}, which bootstraps the cluster. */
     static RestoredRetention of(ClusterBackup backup, int nodeId, StaticRetention own) {
-        boolean recorded = hasLevel(backup, FeatureLevel.METADATA);
+        boolean recorded = Capability.RECORDED_RETENTION.isSupportedBy(backup);
         Map<String, String> added =
                 recorded ? atLeastAsRecorded(backup, own) : unlimitedWhereInherited(backup, own);
         Map<String, String> dynamic = settingsOf(backup, BrokerSetting.ALL);
@@ -73,7 +74,7 @@ record RestoredRetention(
                         .reduce(StaticRetention::longest)
                         .orElse(own);
         Set<String> atRisk = new HashSet<>(longerThan(lost, own));
-        if (!hasLevel(backup, FeatureLevel.DEFAULTS)) {
+        if (!ChangedDefault.LONGEST_RETENTION.appliesTo(backup)) {
             // Each broker applies its own file, and those of the others may lack the line.
             atRisk.addAll(longerThan(lost, StaticRetention.BUILT_IN));
         }
@@ -108,10 +109,6 @@ record RestoredRetention(
         return backup.topics().stream()
                 .filter(topic -> !topic.internal() && !topic.configs().containsKey(limit.key()))
                 .anyMatch(topic -> limited || BucketSurvey.isTiered(topic));
-    }
-
-    private static boolean hasLevel(ClusterBackup backup, String feature) {
-        return backup.rules().featureLevels().getOrDefault(feature, 0) >= FeatureLevel.METADATA_0_4;
     }
 
     private static Map<String, String> settingsOf(ClusterBackup backup, int brokerId) {

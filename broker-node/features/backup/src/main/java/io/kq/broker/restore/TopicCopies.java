@@ -5,7 +5,7 @@ import io.kq.log.remote.ObjectStoreException;
 import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
@@ -78,10 +78,8 @@ public final class TopicCopies implements AutoCloseable {
     }
 
     private void check(MetadataImage image, String newName) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_5,
-                image.cluster().metadataVersion(),
-                "Restoring a topic from a restore point");
+        Capability.POINT_IN_TIME_RESTORE.require(
+                image.cluster().metadataVersion(), "Restoring a topic from a restore point");
         if (store.isEmpty() || !image.brokerConfigs().backsUp()) {
             throw PointTopic.unusable(
                     "The cluster has no restore points: they need remote.storage.url and"

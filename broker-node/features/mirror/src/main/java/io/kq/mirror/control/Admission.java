@@ -1,6 +1,6 @@
 package io.kq.mirror.control;
 
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.compare.Exposure;
 import io.kq.mirror.sync.Deviation;
 import io.kq.mirror.sync.Intent;
@@ -25,7 +25,7 @@ final class Admission {
     /**
      * Checks what a client has sent.
      *
-     * @throws RejectedException INVALID_ARGUMENT, or as {@link FeatureLevel#require}
+     * @throws RejectedException INVALID_ARGUMENT, or as {@link Capability#require}
      */
     static Intent intentOf(MirrorCommand.Create command, Target target) {
         List<String> names = command.accepted();
@@ -41,10 +41,8 @@ final class Admission {
         }
         for (String name : names) {
             if (Deviation.SCOPE.isKindOf(name)) {
-                FeatureLevel.require(
-                        FeatureLevel.METADATA_0_6,
-                        target.image().cluster().metadataVersion(),
-                        "Widening a mirror's scope");
+                Capability.MIRROR_ACCESS_DECISIONS.require(
+                        target.image().cluster().metadataVersion(), "Widening a mirror's scope");
             } else if (!Deviation.ACCESS.isKindOf(name)) {
                 throw new RejectedException(
                         ErrorCode.INVALID_ARGUMENT,

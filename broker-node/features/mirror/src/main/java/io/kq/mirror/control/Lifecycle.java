@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.metadata.decision.MirrorOperation;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.compare.Effects;
 import io.kq.mirror.schemas.LateSchemas;
 import io.kq.mirror.source.SourceCluster;
@@ -41,8 +41,7 @@ record Lifecycle(Job job) {
     MirrorTask create(MirrorCommand.Create command) {
         Target target = job.target();
         Names.check(command.selection());
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_4, target.image().cluster().metadataVersion(), "Mirroring");
+        Capability.MIRRORS.require(target.image().cluster().metadataVersion(), "Mirroring");
         Intent intent = Admission.intentOf(command, target);
         job.task().report("Reading the source");
         SourceCluster cluster = job.source().cluster();

@@ -4,7 +4,7 @@ import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.feature.FeatureHost;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.source.Source;
 import io.kq.mirror.source.SourceCluster;
@@ -96,7 +96,7 @@ public final class LinkFetcher implements Worker.Loop {
     private boolean requiresSchemas(SourceFile file) {
         return file.find(RemoteCluster.REGISTRY_URL).isPresent()
                 && !link.selection().skipped().contains(Part.SCHEMAS)
-                && host.image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;
+                && host.image().cluster().supports(Capability.MIRROR_SAFEGUARDS);
     }
 
     private void route(Map<PartitionCopy, TopicImage> led) {

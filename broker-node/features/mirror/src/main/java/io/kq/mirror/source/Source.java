@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.client.ClientProperties;
 import io.kq.client.KqAdmin;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.work.Cancellation;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -138,7 +138,7 @@ public final class Source implements RemoteCluster {
     public List<SourceGroup> withFinishedJobs(
             List<SourceGroup> groups, BiConsumer<String, String> onFailure) {
         if (groups.stream().noneMatch(SourceGroup::share)
-                || kafkaAdmin().kqLevel() < FeatureLevel.METADATA_0_5) {
+                || !Capability.FINISHED_JOBS.isSupportedAt(kafkaAdmin().kqLevel())) {
             return groups;
         }
         // Side by side, so that a source that does not respond costs one timeout.
@@ -164,7 +164,7 @@ public final class Source implements RemoteCluster {
 
     @Override
     public Optional<Duration> jobLifetime(String topic) {
-        if (kafkaAdmin().kqLevel() < FeatureLevel.METADATA_0_5) {
+        if (!Capability.RETENTION_HOLDS.isSupportedAt(kafkaAdmin().kqLevel())) {
             return Optional.empty();
         }
         return cancellation.await(kqAdmin().shareGroups().schedulingLimits(topic)).delayMax();

@@ -2,7 +2,7 @@ package io.kq.mirror.sync;
 
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.source.SourceAdmin;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.MinIsr;
@@ -93,7 +93,7 @@ record ConfigCopy(Map<String, String> configs, List<String> unsupported) {
     /** Leaves out the hold on jobs where it cannot be stored yet. The comparison reports that. */
     ConfigCopy supportedAt(int metadataVersion) {
         Map<String, String> supported = new TreeMap<>(configs);
-        if (metadataVersion < FeatureLevel.METADATA_0_6) {
+        if (!Capability.RECORDED_JOB_HOLDS.isSupportedAt(metadataVersion)) {
             supported.remove(TopicConfig.SHARE_RETENTION_HOLDERS.key());
             supported.remove(TopicConfig.SHARE_RETENTION_HOLD_MS.key());
         }

@@ -4,7 +4,7 @@ import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MirrorOperation;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.local.LocalCluster;
 import io.kq.mirror.source.RemoteCluster;
 import io.kq.mirror.work.Cancellation;
@@ -136,12 +136,12 @@ public record Target(
 
     /** Whether the cluster may store accepted differences and the origins of entries. */
     public boolean storesAccessDecisions() {
-        return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_6;
+        return image().cluster().supports(Capability.MIRROR_ACCESS_DECISIONS);
     }
 
-    /** Whether the cluster may store what is new in version 0.5.0. */
+    /** Whether the cluster has {@link Capability#MIRROR_SAFEGUARDS} and the rest of its level. */
     public boolean isUpgraded() {
-        return image().cluster().metadataVersion() >= FeatureLevel.METADATA_0_5;
+        return image().cluster().supports(Capability.MIRROR_SAFEGUARDS);
     }
 
     boolean isNotedByAnotherMirror(MirrorNotes.Key<?> key) {

@@ -7,7 +7,7 @@ import io.kq.internal.v1.ControllerServiceGrpc;
 import io.kq.internal.v1.StoreSignOutRequest;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.StoreSignOut;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.SignOut;
 import io.kq.protocol.RejectedException;
 import java.time.Duration;
@@ -28,10 +28,8 @@ public record ControllerSignOuts(ControllerCalls controller, MetadataSource meta
 
     @Override
     public void add(VerifiedToken token) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_0_4,
-                metadata.image().cluster().metadataVersion(),
-                "Revoking an ID token");
+        Capability.SIGN_OUTS.require(
+                metadata.image().cluster().metadataVersion(), "Revoking an ID token");
         SignOut signOut =
                 new SignOut(token.principal().name(), token.issuedAtMillis(), token.endsAtMillis());
         try {

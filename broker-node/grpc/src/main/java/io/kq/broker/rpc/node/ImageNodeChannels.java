@@ -14,7 +14,7 @@ import io.kq.broker.rpc.NodeChannels;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.runtime.Clock;
 import io.kq.runtime.work.WorkAge;
 import java.time.Duration;
@@ -263,7 +263,7 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
         MetadataImage image = metadata.image();
         boolean olderNodes =
                 !image.cluster().id().isEmpty()
-                        && image.cluster().metadataVersion() < FeatureLevel.METADATA_0_4;
+                        && !image.cluster().supports(Capability.FREQUENT_PINGS);
         Duration interval = olderNodes ? PING_INTERVAL_BEFORE_0_4 : PING_INTERVAL;
         var builder =
                 purpose == Purpose.DISK_REPORTS

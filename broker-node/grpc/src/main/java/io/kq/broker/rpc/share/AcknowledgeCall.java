@@ -10,7 +10,7 @@ import io.kq.broker.rpc.forward.Forwarder;
 import io.kq.internal.v1.AcknowledgeRecordsRequest;
 import io.kq.internal.v1.ShareLeaderServiceGrpc;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -86,7 +86,7 @@ final class AcknowledgeCall {
         RequestContext context = member.context();
         Forwarder forwarder = new Forwarder(node.nodeId(), node.channels());
         Duration timeout = context.timeLeft(FORWARD_TIMEOUT);
-        if (node.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_4) {
+        if (!node.image().cluster().supports(Capability.ACKNOWLEDGEMENTS_BY_TOPIC_ID)) {
             return forwarder.send(
                     leaderId,
                     ShareGroupServiceGrpc.getAcknowledgeMethod(),

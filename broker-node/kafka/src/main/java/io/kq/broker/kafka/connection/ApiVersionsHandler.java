@@ -15,6 +15,7 @@ import io.kq.kafka.shaded.common.message.ApiVersionsResponseData.SupportedFeatur
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.Errors;
 import io.kq.kafka.shaded.common.requests.ApiVersionsRequest;
+import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
 import java.util.Comparator;
 import java.util.List;
@@ -95,10 +96,10 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         if (servesConsumerGroups) {
             addFeature(response, GROUP_FEATURE, 1, 1, 1);
         }
-        if (servesShareGroups && level >= FeatureLevel.METADATA_0_3) {
+        if (servesShareGroups && Capability.SHARE_GROUPS.isSupportedAt(level)) {
             addFeature(response, SHARE_FEATURE, 1, 2, 2);
         }
-        if (servesTransactions && level >= FeatureLevel.METADATA_TRANSACTIONS) {
+        if (servesTransactions && Capability.TRANSACTIONS.isSupportedAt(level)) {
             addFeature(response, TRANSACTION_FEATURE, 1, 2, features.transactionVersion());
         }
         return Reply.of(response).now();

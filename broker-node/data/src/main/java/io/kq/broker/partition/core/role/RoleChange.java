@@ -6,7 +6,7 @@ import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.metadata.decision.IsrProposal;
 import io.kq.metadata.decision.IsrProposal.Member;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import java.util.List;
 import java.util.Objects;
@@ -82,7 +82,7 @@ public enum RoleChange {
         if (needsMark(partition, state, log)) {
             return SAVE_MARK;
         }
-        return metadataVersion >= FeatureLevel.METADATA_0_3
+        return Capability.LOG_HISTORIES.isSupportedAt(metadataVersion)
                         && needsAnnouncement(partition, state, log)
                 ? ANNOUNCE_LATE_COMMIT
                 : LEAD;

@@ -18,7 +18,7 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.LogPage;
@@ -229,10 +229,8 @@ final class RegistryRouter implements AutoCloseable {
     /** A request that an empty registry rejects creates nothing. */
     private CompletableFuture<Boolean> createTopic(
             RequestContext context, Write<?> write, Duration timeout) {
-        FeatureLevel.require(
-                FeatureLevel.METADATA_SCHEMAS,
-                host.metadata().image().cluster().metadataVersion(),
-                "The schema registry");
+        Capability.SCHEMA_REGISTRY.require(
+                host.metadata().image().cluster().metadataVersion(), "The schema registry");
         MetadataChanges changes = host.admin().changes();
         CreateTopic creation =
                 new CreateTopic(RegistryRecord.TOPIC, 0, 0, List.of(), Map.of(), false, true);
@@ -288,7 +286,7 @@ final class RegistryRouter implements AutoCloseable {
     private CompletableFuture<Void> confirm(int epoch) {
         MetadataImage image = host.metadata().image();
         // An upgrade needs every node, so below the level no node has the topic.
-        if (image.cluster().metadataVersion() < FeatureLevel.METADATA_SCHEMAS) {
+        if (!image.cluster().supports(Capability.SCHEMA_REGISTRY)) {
             return CompletableFuture.completedFuture(null);
         }
         return EpochQuorum.confirm(

@@ -12,7 +12,7 @@ import io.kq.broker.schema.core.PreparedRegistration;
 import io.kq.broker.schema.core.Registrations;
 import io.kq.broker.schema.core.Snapshot;
 import io.kq.metadata.MetadataSource;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.memory.HeapBudget;
 import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.schema.ConfigView;
@@ -143,7 +143,7 @@ public final class SchemaOperations implements AutoCloseable {
     private CompletableFuture<SchemaVersion> prepareAndWrite(
             RequestContext caller, NewSchema schema) {
         RequestContext context = caller.withTimeout(RegistryRouter.TIMEOUT);
-        boolean oldNodes = metadata.image().cluster().metadataVersion() < FeatureLevel.METADATA_0_3;
+        boolean oldNodes = !metadata.image().cluster().supports(Capability.PROTOBUF_EDITIONS);
         return router.analyze(
                         context,
                         snapshot ->
