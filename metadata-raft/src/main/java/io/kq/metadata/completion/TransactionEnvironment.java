@@ -1,6 +1,5 @@
 package io.kq.metadata.completion;
 
-import io.kq.metadata.transaction.TransactionProtocol;
 import java.time.Duration;
 
 /**
@@ -9,20 +8,14 @@ import java.time.Duration;
  * @param idExpiration a transactional id is removed after this long without a transaction
  */
 public record TransactionEnvironment(
-        TransactionLink link,
-        TransactionProtocol protocol,
-        Duration idExpiration,
-        TransactionCounts counts) {
+        TransactionLink link, Duration idExpiration, TransactionCounts counts) {
 
     /** Kafka's default. */
     public static final Duration DEFAULT_ID_EXPIRATION = Duration.ofDays(7);
 
-    /** With the documented protocol and a link that is not connected yet. */
+    /** With a link that is not connected yet. */
     public static TransactionEnvironment of(Duration idExpiration) {
         return new TransactionEnvironment(
-                new TransactionLink(),
-                TransactionProtocol.STRICT,
-                idExpiration,
-                new TransactionCounts());
+                new TransactionLink(), idExpiration, new TransactionCounts());
     }
 }

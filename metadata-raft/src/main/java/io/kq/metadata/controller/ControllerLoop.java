@@ -10,7 +10,6 @@ import io.kq.metadata.decision.PartitionLimits;
 import io.kq.metadata.decision.Registration;
 import io.kq.metadata.decision.ValidatedTopics;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Invariant;
@@ -56,7 +55,6 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     private final ControllerConfig config;
     private final ControllerPorts ports;
     private final Optional<ReachabilityPorts> reachability;
-    private final ReplicaRules rules;
     private final BrokerDecisions brokerDecisions;
     private final OperationHandlers handlers;
     private final DiskReports disks;
@@ -92,22 +90,20 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             ControllerConfig config,
             ControllerPorts ports,
             Optional<ReachabilityPorts> reachability) {
-        this(clusterId, config, ports, reachability, PARTITIONS_PER_BATCH_MAX, ReplicaRules.STRICT);
+        this(clusterId, config, ports, reachability, PARTITIONS_PER_BATCH_MAX);
     }
 
     /**
      * Creates a controller for simulations.
      *
      * @param partitionsPerBatchMax the most partitions that one batch may change
-     * @param rules {@link ReplicaRules#STRICT}, except in tests that plant a bug
      */
     public ControllerLoop(
             String clusterId,
             ControllerConfig config,
             ControllerPorts ports,
-            int partitionsPerBatchMax,
-            ReplicaRules rules) {
-        this(clusterId, config, ports, Optional.empty(), partitionsPerBatchMax, rules);
+            int partitionsPerBatchMax) {
+        this(clusterId, config, ports, Optional.empty(), partitionsPerBatchMax);
     }
 
     private ControllerLoop(
@@ -115,15 +111,13 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             ControllerConfig config,
             ControllerPorts ports,
             Optional<ReachabilityPorts> reachability,
-            int partitionsPerBatchMax,
-            ReplicaRules rules) {
+            int partitionsPerBatchMax) {
         this.clusterId = clusterId;
         this.config = config;
         this.ports = ports;
         this.reachability = reachability;
-        this.rules = rules;
         this.disks = new DiskReports(ports.clock());
-        this.brokerDecisions = new BrokerDecisions(partitionsPerBatchMax, rules);
+        this.brokerDecisions = new BrokerDecisions(partitionsPerBatchMax);
         this.limits =
                 new PartitionLimits(
                         config.assumedCapacity(),
@@ -131,7 +125,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                         () -> ports.committedImage().get().summary().partitionCount());
         this.handlers =
                 new OperationHandlers(
-                        config.topicDefaults(), limits, brokerDecisions, rules, ports.storeHeap());
+                        config.topicDefaults(), limits, brokerDecisions, ports.storeHeap());
     }
 
     /**
@@ -331,7 +325,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ControllerWritePath tenure =
                 new ControllerWritePath(term, ports, config, this::onOutcomeUnknown);
         PeriodicElections leaders =
-                new PeriodicElections(tenure, ports, config, rules, comparisonObserver);
+                new PeriodicElections(tenure, ports, config, comparisonObserver);
         BrokerSessionTracker sessions =
                 new BrokerSessionTracker(
                         tenure,

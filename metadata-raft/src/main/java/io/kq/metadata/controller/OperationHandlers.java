@@ -54,7 +54,6 @@ import io.kq.metadata.decision.access.MembershipDecisions;
 import io.kq.metadata.decision.access.QuotaDecisions;
 import io.kq.metadata.decision.access.SignOutDecisions;
 import io.kq.metadata.decision.access.UserDecisions;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.runtime.heap.HeapLimit;
@@ -84,7 +83,6 @@ final class OperationHandlers {
             TopicDefaults defaults,
             PartitionLimits limits,
             BrokerDecisions brokers,
-            ReplicaRules rules,
             StoreHeap heap) {
         this.accessLimit = new AccessLimit(heap.plan().limit(HeapLimit.ACCESS_RULES)).within(heap);
         this.topics = new TopicDecisions(defaults, limits);
@@ -93,8 +91,8 @@ final class OperationHandlers {
         this.tiering = defaults.tiering();
         this.brokers = brokers;
         this.drains = new DrainDecisions(brokers);
-        this.isrs = new IsrDecisions(rules);
-        this.reassignments = new ReassignmentDecisions(rules, limits);
+        this.isrs = new IsrDecisions();
+        this.reassignments = new ReassignmentDecisions(limits);
     }
 
     <R> PendingOperation<R> pending(

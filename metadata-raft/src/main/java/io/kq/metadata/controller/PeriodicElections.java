@@ -8,7 +8,6 @@ import io.kq.metadata.decision.MetadataOperation.ElectLeaders;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.PartitionRef;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
@@ -40,7 +39,6 @@ final class PeriodicElections {
     private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
     private final ControllerWritePath tenure;
-    private final ReplicaRules rules;
     private final Consumer<MetadataRecord> comparisonObserver;
     private final LogSurveys surveys;
     private final UncleanElector unclean;
@@ -61,11 +59,9 @@ final class PeriodicElections {
             ControllerWritePath tenure,
             ControllerPorts ports,
             ControllerConfig config,
-            ReplicaRules rules,
             Consumer<MetadataRecord> comparisonObserver) {
         this.comparisonObserver = comparisonObserver;
         this.tenure = tenure;
-        this.rules = rules;
         this.surveys = new LogSurveys(ports);
         this.unclean = new UncleanElector(tenure, surveys, config);
         this.preferredDelayNanos = config.preferredLeaderPause().toNanos();
@@ -149,8 +145,7 @@ final class PeriodicElections {
     }
 
     private Decision<List<Compared>> compare(List<LogSurvey> found, MetadataImage image) {
-        Decision<List<Compared>> decision =
-                ElectionDecisions.electByComparison(found, image, rules);
+        Decision<List<Compared>> decision = ElectionDecisions.electByComparison(found, image);
         decision.records().forEach(comparisonObserver);
         return decision;
     }

@@ -123,7 +123,6 @@ final class ShardTransactions implements ShardService {
         return run(
                 new TransactionDecision(
                         ports.decisions(),
-                        environment.protocol(),
                         completions::current,
                         id,
                         request,

@@ -33,7 +33,6 @@ import java.util.function.UnaryOperator;
  */
 record TransactionDecision(
         GroupDecisions limits,
-        TransactionProtocol protocol,
         UnaryOperator<Transaction> completion,
         String id,
         TransactionRequest request,
@@ -52,7 +51,7 @@ record TransactionDecision(
 
     TransactionDecision with(long producerId) {
         return new TransactionDecision(
-                limits, protocol, completion, id, request, OptionalLong.of(producerId));
+                limits, completion, id, request, OptionalLong.of(producerId));
     }
 
     @Override
@@ -68,7 +67,7 @@ record TransactionDecision(
         Transition transition;
         try {
             transition =
-                    protocol.decide(
+                    TransactionProtocol.decide(
                             new TransactionProtocol.Input(id, known, unusedProducerId, nowMillis),
                             request);
             requireMemory(image, stored.isEmpty(), transition);

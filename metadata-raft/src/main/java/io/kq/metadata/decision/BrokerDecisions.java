@@ -11,7 +11,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.Demotion;
 import io.kq.metadata.placement.LeaderElectionPolicy;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerDemotionChanged;
@@ -51,9 +50,9 @@ public final class BrokerDecisions {
 
     private final LeaderElectionPolicy elections;
 
-    public BrokerDecisions(int partitionsPerBatchMax, ReplicaRules rules) {
+    public BrokerDecisions(int partitionsPerBatchMax) {
         this.partitionsPerBatchMax = partitionsPerBatchMax;
-        this.elections = new LeaderElectionPolicy(rules);
+        this.elections = new LeaderElectionPolicy();
     }
 
     /**

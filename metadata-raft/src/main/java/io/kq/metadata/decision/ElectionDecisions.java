@@ -10,7 +10,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.Demotion;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ public final class ElectionDecisions {
      * since, and a report if its broker has restarted since.
      */
     public static Decision<List<Compared>> electByComparison(
-            List<LogSurvey> surveys, MetadataImage image, ReplicaRules rules) {
+            List<LogSurvey> surveys, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
         List<Compared> compared = new ArrayList<>();
         for (LogSurvey survey : surveys) {
@@ -59,7 +58,7 @@ public final class ElectionDecisions {
                 continue;
             }
             Verdict verdict =
-                    new LogComparison(partition, current(survey, partition, image), image, rules)
+                    new LogComparison(partition, current(survey, partition, image), image)
                             .verdict();
             if (verdict instanceof Elect elect) {
                 PartitionChange change =

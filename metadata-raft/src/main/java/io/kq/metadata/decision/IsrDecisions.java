@@ -7,7 +7,6 @@ import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -26,12 +25,6 @@ import java.util.Set;
  * have lost records (rule 19).
  */
 public final class IsrDecisions {
-
-    private final ReplicaRules rules;
-
-    public IsrDecisions(ReplicaRules rules) {
-        this.rules = rules;
-    }
 
     /**
      * Decides the proposals of one broker.
@@ -133,8 +126,7 @@ public final class IsrDecisions {
             return rejected(ErrorCode.INELIGIBLE_REPLICA, "broker " + id + " is not a replica");
         }
         BrokerImage broker = image.brokers().get(id);
-        if (broker == null
-                || (rules.membersByEpoch() && broker.brokerEpoch() != member.brokerEpoch())) {
+        if (broker == null || broker.brokerEpoch() != member.brokerEpoch()) {
             return Optional.of(BrokerDecisions.fencedEpoch(id, member.brokerEpoch()));
         }
         if (broker.fenced()) {
@@ -163,7 +155,7 @@ public final class IsrDecisions {
         if (!image.isActive(leader) && members.stream().anyMatch(image::isActive)) {
             change.leave(leader, minIsr);
         }
-        return change.finishReassignment(minIsr).elect(BrokerStates.of(image), rules).build();
+        return change.finishReassignment(minIsr).elect(BrokerStates.of(image)).build();
     }
 
     private static Optional<RejectedException> rejected(ErrorCode code, String message) {

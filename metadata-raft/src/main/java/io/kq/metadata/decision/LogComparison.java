@@ -6,8 +6,6 @@ import io.kq.metadata.decision.ReplicaReport.Prefix;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.placement.ReplicaRules;
-import io.kq.metadata.placement.ReplicaRules.ComparisonRule;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.history.History;
 import java.util.ArrayList;
@@ -47,7 +45,6 @@ public final class LogComparison {
     private final PartitionImage partition;
     private final List<Answer> answers;
     private final MetadataImage image;
-    private final ReplicaRules rules;
     private final History history;
 
     /** The outcome of a comparison. */
@@ -74,22 +71,16 @@ public final class LogComparison {
     public record Undecidable() implements Verdict {}
 
     /** Compares the answers of the brokers that are registered and unfenced in {@code image}. */
-    LogComparison(
-            PartitionImage partition,
-            List<Answer> answers,
-            MetadataImage image,
-            ReplicaRules rules) {
+    LogComparison(PartitionImage partition, List<Answer> answers, MetadataImage image) {
         this.partition = partition;
         this.image = image;
-        this.rules = rules;
-        this.history =
-                rules.applies(ComparisonRule.CHECK_HISTORY) ? partition.history() : History.FIRST;
+        this.history = partition.history();
         this.answers = answers.stream().map(answer -> answer.judgedBy(history)).toList();
     }
 
     Verdict verdict() {
         List<Integer> missing = partition.replicas().stream().filter(this::isMissing).toList();
-        if (!missing.isEmpty() && rules.applies(ComparisonRule.WAIT_FOR_ALL)) {
+        if (!missing.isEmpty()) {
             return new Wait(missing);
         }
         if (answers.stream().noneMatch(answer -> wasEligible(answer) && answer.log().readable())) {
@@ -128,10 +119,7 @@ public final class LogComparison {
      */
     private Verdict elect(Answer leader) {
         long start = startFor(leader);
-        boolean deletes =
-                start > leader.log().startOffset()
-                        && leader.log().mark().isPresent()
-                        && rules.applies(ComparisonRule.ADOPT_LOG_START);
+        boolean deletes = start > leader.log().startOffset() && leader.log().mark().isPresent();
         return deletes ? new DeleteFirst(leader, start) : new Elect(leader, losesRecords(leader));
     }
 
@@ -208,7 +196,7 @@ public final class LogComparison {
     private List<Answer> contenders() {
         List<Answer> ranked =
                 answers.stream()
-                        .filter(answer -> answer.log().readable() && isCompared(answer))
+                        .filter(answer -> answer.log().readable())
                         .filter(answer -> !wouldUndoADeletion(answer))
                         .sorted(
                                 Comparator.comparingInt(this::rank)
@@ -237,10 +225,6 @@ public final class LogComparison {
                         .anyMatch(this::holdsAllKnownCommitted);
     }
 
-    private boolean isCompared(Answer answer) {
-        return wasEligible(answer) || rules.applies(ComparisonRule.COMPARE_NON_MEMBERS);
-    }
-
     /**
      * The latest leader whose log this one is known to agree with. If a broker saves no marks, the
      * latest may not show, so former members come first: after mere crashes they are complete.
@@ -264,9 +248,7 @@ public final class LogComparison {
      */
     private boolean refutes(Answer witness, Answer other) {
         ReplicaReport log = witness.log();
-        if (!rules.applies(ComparisonRule.COMPARE_EPOCHS)) {
-            return false;
-        }
+
         boolean lateCommitsKept = areLateCommitsKept();
         if (!lateCommitsKept && rank(witness) < partition.lateCommitEpoch()) {
             return false;
@@ -339,7 +321,7 @@ public final class LogComparison {
                     log.readable()
                             ? Math.min(highWatermark(other), log.endOffset())
                             : highWatermark(other);
-            if (isCompared(other) && !holdsPrefix(candidate, log, known)) {
+            if (!holdsPrefix(candidate, log, known)) {
                 return false;
             }
         }
@@ -357,9 +339,7 @@ public final class LogComparison {
      * from before an unclean election may have deleted other records at those offsets.
      */
     private boolean holdsPrefix(Answer candidate, ReplicaReport other, long offset) {
-        if (!rules.applies(ComparisonRule.COMPARE_EPOCHS)) {
-            return candidate.log().endOffset() >= offset;
-        }
+
         return switch (candidate.log().comparePrefix(other, offset)) {
             case SAME -> true;
             case DIFFERENT -> false;
@@ -372,9 +352,7 @@ public final class LogComparison {
      * may have been the last to use it.
      */
     private boolean lacksMark(Answer answer) {
-        return answer.log().mark().isEmpty()
-                || !image.cluster().supports(Capability.LOG_HISTORIES)
-                || !rules.applies(ComparisonRule.REQUIRE_MARK);
+        return answer.log().mark().isEmpty() || !image.cluster().supports(Capability.LOG_HISTORIES);
     }
 
     /**

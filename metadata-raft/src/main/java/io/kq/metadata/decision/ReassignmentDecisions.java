@@ -8,7 +8,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerLoads;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -27,12 +26,10 @@ import java.util.stream.IntStream;
  */
 public final class ReassignmentDecisions {
 
-    private final ReplicaRules rules;
     private final PartitionLimits limits;
 
-    public ReassignmentDecisions(ReplicaRules rules, PartitionLimits limits) {
+    public ReassignmentDecisions(PartitionLimits limits) {
         this.limits = limits;
-        this.rules = rules;
     }
 
     /**
@@ -67,7 +64,7 @@ public final class ReassignmentDecisions {
             }
             PartitionImage next =
                     change.finishReassignment(topic.minIsr(partition))
-                            .elect(BrokerStates.of(image), rules)
+                            .elect(BrokerStates.of(image))
                             .build();
             if (isDifferent(partition, next)) {
                 edits.put(topic, id.partition(), next);

@@ -6,7 +6,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.MoveRules;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.BalancerRun;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.PartitionMove;
@@ -86,7 +85,7 @@ final class RunEdits {
                 new PartitionChange(partition)
                         .reassign(target, minIsr)
                         .finishReassignment(minIsr)
-                        .elect(BrokerStates.of(image), ReplicaRules.STRICT)
+                        .elect(BrokerStates.of(image))
                         .build();
         partitions.put(topic, id.partition(), next);
         return next;

@@ -4,7 +4,6 @@ import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.protocol.TopicPartition;
@@ -107,8 +106,7 @@ public final class UncleanElectionPolicy {
         if (!ElectionDecisions.waitsForUnclean(partition)) {
             return false;
         }
-        LogComparison.Verdict verdict =
-                new LogComparison(partition, reports, image, ReplicaRules.STRICT).verdict();
+        LogComparison.Verdict verdict = new LogComparison(partition, reports, image).verdict();
         return verdict instanceof LogComparison.Elect
                 || verdict instanceof LogComparison.DeleteFirst;
     }

@@ -9,15 +9,6 @@ import java.util.Optional;
  */
 public final class LeaderElectionPolicy {
 
-    private final ReplicaRules rules;
-
-    /**
-     * @param rules {@link ReplicaRules#STRICT} but in tests of the tests
-     */
-    public LeaderElectionPolicy(ReplicaRules rules) {
-        this.rules = rules;
-    }
-
     /**
      * The partition without {@code brokerId}, which is down: out of the ISR while that has other
      * members, leading nothing. The last member stays in the ISR, since nobody else has all that
@@ -29,7 +20,7 @@ public final class LeaderElectionPolicy {
             PartitionImage partition, int brokerId, int minIsr, BrokerStates brokers) {
         return new PartitionChange(partition)
                 .leave(brokerId, minIsr)
-                .elect(brokers.without(brokerId), rules)
+                .elect(brokers.without(brokerId))
                 .ifChanged();
     }
 
@@ -37,10 +28,8 @@ public final class LeaderElectionPolicy {
     public Optional<PartitionImage> withoutUncleanBroker(
             PartitionImage partition, int brokerId, BrokerStates brokers) {
         PartitionChange change = new PartitionChange(partition);
-        if (rules.uncleanLeaves()) {
-            change.leaveUncleanly(brokerId);
-        }
-        return change.elect(brokers.without(brokerId), rules).ifChanged();
+        change.leaveUncleanly(brokerId);
+        return change.elect(brokers.without(brokerId)).ifChanged();
     }
 
     /**
@@ -51,20 +40,20 @@ public final class LeaderElectionPolicy {
             PartitionImage partition, int brokerId, int minIsr, BrokerStates brokers) {
         return new PartitionChange(partition)
                 .leave(brokerId, minIsr)
-                .elect(brokers.leaving(brokerId), rules)
+                .elect(brokers.leaving(brokerId))
                 .ifChanged();
     }
 
     /** The same while {@code brokerId} must stay in the ISR: only the leadership moves. */
     public Optional<PartitionImage> withoutLeavingLeader(
             PartitionImage partition, int brokerId, BrokerStates brokers) {
-        return new PartitionChange(partition).elect(brokers.leaving(brokerId), rules).ifChanged();
+        return new PartitionChange(partition).elect(brokers.leaving(brokerId)).ifChanged();
     }
 
     /** The partition with a leader, if it has none and a candidate is up. */
     public Optional<PartitionImage> withLeader(PartitionImage partition, BrokerStates brokers) {
         return partition.hasLeader()
                 ? Optional.empty()
-                : new PartitionChange(partition).elect(brokers, rules).ifChanged();
+                : new PartitionChange(partition).elect(brokers).ifChanged();
     }
 }

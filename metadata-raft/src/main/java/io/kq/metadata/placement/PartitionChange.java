@@ -142,7 +142,7 @@ public final class PartitionChange {
      * Elects if the present leader may not go on (rule 22): the replicas in their order, from the
      * ISR, else from the ELR; who is about to stop only if there is nobody else.
      */
-    public PartitionChange elect(BrokerStates brokers, ReplicaRules rules) {
+    public PartitionChange elect(BrokerStates brokers) {
         boolean leads = leader != NO_LEADER && isr.contains(leader);
         if (leads && brokers.isActive(leader)) {
             return this;
@@ -154,9 +154,7 @@ public final class PartitionChange {
         if (chosen == NO_LEADER) {
             chosen = first(id -> isCandidate(id) && brokers.isUp(id));
         }
-        if (chosen == NO_LEADER && !rules.leadersFromIsrAndElr()) {
-            chosen = first(brokers::isActive);
-        }
+
         lead(chosen);
         return this;
     }

@@ -3,15 +3,10 @@ package io.kq.metadata.transaction;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * The state machine of a transactional id. Pure. The simulation substitutes faulty variants to
- * prove that it detects them.
- */
-@FunctionalInterface
-public interface TransactionProtocol {
+/** The state machine of a transactional id. Pure. */
+public final class TransactionProtocol {
 
-    /** The protocol as documented. */
-    TransactionProtocol STRICT = (input, request) -> new TransactionStep(input).decide(request);
+    private TransactionProtocol() {}
 
     /**
      * Everything that a decision depends on.
@@ -20,7 +15,7 @@ public interface TransactionProtocol {
      * @param unusedProducerId present after {@link Transition.AwaitProducerId}
      * @param nowMillis wall clock
      */
-    record Input(
+    public record Input(
             String transactionalId,
             Optional<Transaction> known,
             OptionalLong unusedProducerId,
@@ -31,5 +26,7 @@ public interface TransactionProtocol {
      *
      * @throws io.kq.protocol.RejectedException nothing changes
      */
-    Transition decide(Input input, TransactionRequest request);
+    public static Transition decide(Input input, TransactionRequest request) {
+        return new TransactionStep(input).decide(request);
+    }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** One decision of {@link TransactionProtocol#STRICT}. Pure. */
+/** One decision of {@link TransactionProtocol}. Pure. */
 final class TransactionStep {
 
     private static final long NOT_STARTED = -1;

@@ -5,7 +5,6 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.runtime.ManualClock;
@@ -72,9 +71,7 @@ final class SimulatedQuorum {
                                     (broker, replicas) -> replicaProbe.describe(broker, replicas),
                             new StoreHeap(
                                     MemoryPlan.PROCESS, () -> freeStoreBytes, storeReserveBytes));
-            this.controller =
-                    new ControllerLoop(
-                            CLUSTER, config, ports, partitionsPerBatch, ReplicaRules.STRICT);
+            this.controller = new ControllerLoop(CLUSTER, config, ports, partitionsPerBatch);
         }
 
         void applyNext() {

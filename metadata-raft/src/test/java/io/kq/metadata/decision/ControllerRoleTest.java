@@ -11,7 +11,6 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
@@ -35,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ControllerRoleTest {
 
     private final PartitionLimits limits = new PartitionLimits(BrokerCapacity.UNLIMITED);
-    private final BrokerDecisions brokers = new BrokerDecisions(100, ReplicaRules.STRICT);
+    private final BrokerDecisions brokers = new BrokerDecisions(100);
     private final TopicDecisions topics =
             new TopicDecisions(new TopicDefaults(6, TopicDefaults.BY_BROKERS), limits);
     private final RandomSource random = RandomSource.seeded(1);
@@ -122,8 +121,7 @@ class ControllerRoleTest {
                                         new TopicPartition("t", 0), Optional.of(wrong.get(0)))),
                         false,
                         false);
-        ReassignmentDecisions reassignments =
-                new ReassignmentDecisions(ReplicaRules.STRICT, limits);
+        ReassignmentDecisions reassignments = new ReassignmentDecisions(limits);
 
         assertThat(
                         List.of(

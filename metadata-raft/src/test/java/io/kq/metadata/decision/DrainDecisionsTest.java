@@ -10,7 +10,6 @@ import io.kq.metadata.decision.MetadataOperation.DrainBroker;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.BrokerUnregistered;
@@ -23,8 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class DrainDecisionsTest {
 
-    private final DrainDecisions decisions =
-            new DrainDecisions(new BrokerDecisions(3, ReplicaRules.STRICT));
+    private final DrainDecisions decisions = new DrainDecisions(new BrokerDecisions(3));
     private final Turn turn = new Turn(5_000, 7, RandomSource.seeded(1));
     private final MetadataImage image =
             with(

@@ -12,7 +12,6 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.PartitionChange;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
@@ -23,18 +22,21 @@ import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.runtime.Mutant;
+import io.kq.runtime.SourceEdit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class IsrDecisionsTest {
 
     private static final MetadataImage THREE = Images.withBrokers(0, 1, 2, 3);
 
-    private final IsrDecisions decisions = new IsrDecisions(ReplicaRules.STRICT);
+    private final IsrDecisions decisions = new IsrDecisions();
 
     /** A topic with one partition, led by broker 0 in epoch 5. */
     private static MetadataImage image(List<Integer> isr, List<Integer> elr) {
@@ -341,14 +343,19 @@ class IsrDecisionsTest {
     }
 
     @Test
-    void staleMemberEpochIsAcceptedWhenTheCheckIsDisabled() {
+    @Tag("heavy")
+    void staleMemberEpochIsAcceptedWithoutTheEpochCheck() throws Exception {
+        SourceEdit bug =
+                new SourceEdit(
+                        "IsrDecisions", "|| broker.brokerEpoch() != member.brokerEpoch()", "");
+        assertThat(acceptsAStaleMemberEpoch()).isFalse();
+        assertThat(Mutant.call(bug, IsrDecisionsTest::acceptsAStaleMemberEpoch)).isTrue();
+    }
+
+    private static boolean acceptsAStaleMemberEpoch() {
         MetadataImage image = image(List.of(0, 1), List.of());
         IsrProposal restarted =
                 new IsrProposal(TOPIC, 0, 5, 9, List.of(member(0), member(1), new Member(2, 50)));
-        assertThat(
-                        new IsrDecisions(new ReplicaRules(false, true, true))
-                                .alter(of(restarted), image)
-                                .reply())
-                .containsExactly(Optional.empty());
+        return new IsrDecisions().alter(of(restarted), image).reply().get(0).isEmpty();
     }
 }

@@ -14,7 +14,6 @@ import io.kq.metadata.decision.PartitionHistory.Log;
 import io.kq.metadata.decision.ReplicaReport.Knowledge;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
@@ -164,11 +163,7 @@ class LogComparisonPropertyTest {
                 with(BROKERS, new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
         List<Answer> answers =
                 REPLICAS.stream().map(id -> new Answer(id, 100 + id, reports.apply(id))).toList();
-        return new LogComparison(
-                        image.topic("t").orElseThrow().partitions().get(0),
-                        answers,
-                        image,
-                        ReplicaRules.STRICT)
+        return new LogComparison(image.topic("t").orElseThrow().partitions().get(0), answers, image)
                 .verdict();
     }
 

@@ -21,7 +21,6 @@ import io.kq.metadata.decision.ReplicaReport.Outage;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.BrokerFenced;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
@@ -487,10 +486,7 @@ class LogComparisonTest {
 
     private Verdict verdict(Answer... answers) {
         return new LogComparison(
-                        image.topic("t").orElseThrow().partitions().get(0),
-                        List.of(answers),
-                        image,
-                        ReplicaRules.STRICT)
+                        image.topic("t").orElseThrow().partitions().get(0), List.of(answers), image)
                 .verdict();
     }
 }

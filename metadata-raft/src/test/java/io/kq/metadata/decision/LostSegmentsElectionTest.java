@@ -10,7 +10,6 @@ import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.protocol.history.HistoryMark;
@@ -62,13 +61,7 @@ class LostSegmentsElectionTest {
                         0,
                         second.lostBeforeOffset());
 
-        assertThat(
-                        new LogComparison(
-                                        crashed,
-                                        List.of(INTACT, confirmed),
-                                        image,
-                                        ReplicaRules.STRICT)
-                                .verdict())
+        assertThat(new LogComparison(crashed, List.of(INTACT, confirmed), image).verdict())
                 .isEqualTo(new Elect(INTACT, true));
     }
 }

@@ -11,7 +11,6 @@ import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
@@ -27,8 +26,7 @@ import org.junit.jupiter.api.Test;
 class ReassignmentDecisionsTest {
 
     private final ReassignmentDecisions decisions =
-            new ReassignmentDecisions(
-                    ReplicaRules.STRICT, new PartitionLimits(BrokerCapacity.UNLIMITED));
+            new ReassignmentDecisions(new PartitionLimits(BrokerCapacity.UNLIMITED));
 
     private Decision<Integer> alter(AlterReplicas operation, MetadataImage image) {
         return decisions.alter(operation, image);

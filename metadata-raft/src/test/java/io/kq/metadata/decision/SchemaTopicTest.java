@@ -7,7 +7,6 @@ import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
@@ -66,7 +65,7 @@ class SchemaTopicTest {
                         "test",
                         false);
         Decision<Long> decision =
-                new BrokerDecisions(100, ReplicaRules.STRICT)
+                new BrokerDecisions(100)
                         .register(
                                 registration,
                                 100 + brokerId,

@@ -6,7 +6,6 @@ import io.kq.metadata.decision.LogSurvey.Answer;
 import io.kq.metadata.decision.ReplicaReport.Knowledge;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.PartitionChanged;
@@ -130,8 +129,7 @@ class UncleanElectionPolicyTest {
     }
 
     private static LogComparison.Verdict compared(MetadataImage image, int leaderEpoch) {
-        return ElectionDecisions.electByComparison(
-                        surveyIn(image, leaderEpoch), image, ReplicaRules.STRICT)
+        return ElectionDecisions.electByComparison(surveyIn(image, leaderEpoch), image)
                 .reply()
                 .get(0)
                 .verdict();

@@ -51,7 +51,7 @@ class FollowerScatterTest {
 
     /** For each broker, how many leaderships each peer gains when that broker alone dies. */
     private static Map<Integer, Map<Integer, Integer>> successors(List<List<Integer>> placed) {
-        LeaderElectionPolicy election = new LeaderElectionPolicy(ReplicaRules.STRICT);
+        LeaderElectionPolicy election = new LeaderElectionPolicy();
         Map<Integer, Map<Integer, Integer>> gains = new HashMap<>();
         for (List<Integer> replicas : placed) {
             int dead = replicas.get(0);

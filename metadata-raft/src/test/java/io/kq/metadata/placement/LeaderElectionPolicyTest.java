@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaderElectionPolicyTest {
 
-    private static final LeaderElectionPolicy ELECTIONS =
-            new LeaderElectionPolicy(ReplicaRules.STRICT);
+    private static final LeaderElectionPolicy ELECTIONS = new LeaderElectionPolicy();
     private static final BrokerStates ALL_UP = BrokerStates.up(id -> true);
 
     private static BrokerStates only(int brokerId) {

@@ -1,6 +1,5 @@
 package io.kq.metadata.transaction;
 
-import static io.kq.metadata.transaction.TransactionProtocol.STRICT;
 import static io.kq.metadata.transaction.TransactionState.COMPLETE_COMMIT;
 import static io.kq.metadata.transaction.TransactionState.EMPTY;
 import static io.kq.metadata.transaction.TransactionState.ONGOING;
@@ -40,12 +39,12 @@ class TransactionProtocolTest {
 
     private Transition decide(TransactionRequest request) {
         Transition transition =
-                STRICT.decide(
+                TransactionProtocol.decide(
                         new TransactionProtocol.Input("t", known, OptionalLong.empty(), 1),
                         request);
         if (transition instanceof Transition.AwaitProducerId) {
             transition =
-                    STRICT.decide(
+                    TransactionProtocol.decide(
                             new TransactionProtocol.Input(
                                     "t", known, OptionalLong.of(nextProducerId++), 1),
                             request);

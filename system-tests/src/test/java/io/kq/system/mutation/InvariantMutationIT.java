@@ -2,10 +2,10 @@ package io.kq.system.mutation;
 
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.Bugs;
+import io.kq.runtime.SourceEdit;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -13,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -82,15 +80,10 @@ class InvariantMutationIT {
     /** Returns the directory with the mutated class. */
     private Path compile(Mutation mutation) throws IOException {
         Path file = mutation.sources.mainFile(mutation.className);
-        String pattern =
-                Arrays.stream(mutation.original.split(" "))
-                        .map(Pattern::quote)
-                        .collect(joining("\\s+"));
-        Matcher original = Pattern.compile(pattern).matcher(Files.readString(file));
-        assertThat(original.results().count()).as("'%s' in %s", mutation.original, file).isOne();
+        SourceEdit edit =
+                new SourceEdit(mutation.className, mutation.original, mutation.replacement);
         Path mutant = directory.resolve(file.getFileName());
-        Files.writeString(
-                mutant, original.replaceFirst(Matcher.quoteReplacement(mutation.replacement)));
+        Files.writeString(mutant, edit.applyTo(Files.readString(file)));
 
         Path classes = directory.resolve("classes");
         ByteArrayOutputStream errors = new ByteArrayOutputStream();

@@ -64,10 +64,10 @@ enum Mutation {
     TRUNCATE_WHILE_SUBSCRIBED(
             Sources.BROKER,
             "FollowerCore",
-            "state.with(Phase.CUTTING), List.of(truncation(",
+            "state.with(Phase.TRUNCATING), List.of(truncation(",
             "state, List.of(truncation(",
             "PartitionFollowerTest#cutsWhereItsFilesAreWorkedOnAndAsksFromThere",
-            "the follower must be CUTTING"),
+            "the follower must be TRUNCATING"),
 
     // HostedPartition
     REELECTED_LEADER_KEEPS_ITS_EPOCH(

@@ -120,7 +120,7 @@ final class Broker {
                                 cluster.wire.submit(
                                         endpoint,
                                         new MetadataOperation.AlterIsr(id, epoch, proposals)),
-                        new LeaderCore(cluster.bug.leaderRules(), lag, MILLISECONDS.toNanos(150)),
+                        new LeaderCore(lag, MILLISECONDS.toNanos(150)),
                         machine,
                         tiering,
                         threads);

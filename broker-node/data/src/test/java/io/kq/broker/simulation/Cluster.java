@@ -12,7 +12,6 @@ import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.TierConfigs;
 import io.kq.metadata.decision.TopicDefaults;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.ErrorCode;
@@ -83,16 +82,7 @@ final class Cluster implements SimulatedQuorum.Listener {
                         .withTopicDefaults(
                                 new TopicDefaults(1, NODES, 2, new TierConfigs(true, "delete")));
         ControllerProbes probes = new ControllerProbes(this);
-        this.quorum =
-                new SimulatedQuorum(
-                        time,
-                        random,
-                        config,
-                        ReplicaRules.STRICT,
-                        probes::dial,
-                        probes,
-                        this,
-                        trace);
+        this.quorum = new SimulatedQuorum(time, random, config, probes::dial, probes, this, trace);
     }
 
     /** Runs events until the condition holds, which it must in time. */

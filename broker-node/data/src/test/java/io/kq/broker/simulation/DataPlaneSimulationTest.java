@@ -3,6 +3,7 @@ package io.kq.broker.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.runtime.Mutant;
 import io.kq.runtime.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -32,6 +33,7 @@ class DataPlaneSimulationTest {
 
     private static final int SEEDS = 60;
     private static final int KEYED_SEEDS = 20;
+    private static final int OUTAGE_SEEDS = 10;
     private static final int SEEDS_PER_BUG_MAX = 400;
 
     @TempDir(factory = InMemory.class)
@@ -67,6 +69,12 @@ class DataPlaneSimulationTest {
     @Test
     void compactsToTheLatestCommittedValues() throws IOException {
         runSeeds(Workload.COMPACTED_TRANSACTIONS, KEYED_SEEDS);
+    }
+
+    @Test
+    @Tag("slow")
+    void keepsTombstonesForAReplicaThatIsAway() throws IOException {
+        runSeeds(Workload.COMPACTION_DURING_OUTAGE, OUTAGE_SEEDS);
     }
 
     private void runSeeds(Workload workload, int fullCount) throws IOException {
@@ -113,22 +121,33 @@ class DataPlaneSimulationTest {
         "TRANSACTIONS, READ_PAST_STABLE_OFFSET, dirty read",
         "COMPACTED_TRANSACTIONS, EARLIER_ABORTS_OMITTED, aborted read",
         "COMPACTION, TOMBSTONES_EXPIRE_AT_ONCE, lost tombstone",
-        "COMPACTION, LAGGING_REPLICA_IGNORED, resurrected key",
+        "COMPACTION_DURING_OUTAGE, LAGGING_REPLICA_IGNORED, tombstone expired during an outage",
+        "COMPACTION_DURING_OUTAGE, MISSED_TOMBSTONES_IGNORED, resurrected key",
         "COMPACTION, FOLLOWERS_NOT_COMPACTED, not compacted"
     })
     @Tag("slow")
-    void findsPlantedBug(Workload workload, PlantedBug bug, Pattern violation) throws IOException {
-        for (int seed = 0; seed < SEEDS_PER_BUG_MAX; seed++) {
+    void findsPlantedBug(Workload workload, PlantedBug bug, Pattern violation) throws Exception {
+        String home = directory.toString();
+        Optional<String> found =
+                Mutant.call(bug.edits(), () -> search(workload, bug, violation, Path.of(home)));
+        assertThat(found).as("a seed that finds %s", bug).isPresent();
+        System.out.println(bug + " at " + found.orElseThrow());
+    }
+
+    private static Optional<String> search(
+            Workload workload, PlantedBug bug, Pattern violation, Path home) throws IOException {
+        int seeds =
+                workload == Workload.COMPACTION_DURING_OUTAGE ? OUTAGE_SEEDS : SEEDS_PER_BUG_MAX;
+        for (int seed = 0; seed < seeds; seed++) {
             Optional<String> found =
-                    SeedRun.of(workload, seed, bug, directory, false)
+                    SeedRun.of(workload, seed, bug, home, false)
                             .failure()
                             .map(Throwable::getMessage);
             if (found.filter(violation.asPredicate()).isPresent()) {
-                System.out.println(bug + " at seed " + seed + ": " + found.get());
-                return;
+                return Optional.of("seed " + seed + ": " + found.get());
             }
         }
-        throw new AssertionError("no seed finds " + bug);
+        return Optional.empty();
     }
 
     /** Identity hashes and the order of immutable sets differ between JVMs. */

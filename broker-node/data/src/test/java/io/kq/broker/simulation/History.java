@@ -129,6 +129,13 @@ final class History {
                                         offset));
     }
 
+    /** The offsets of the tombstones that no later record has superseded. */
+    List<Long> latestTombstones() {
+        return latestByKey(log.keySet()).values().stream()
+                .filter(offset -> at(offset).isTombstone())
+                .toList();
+    }
+
     /** Whether these records are only the latest values of their keys. */
     boolean isFullyCompacted(List<Long> scanned) {
         Collection<Long> latest = latestByKey(log.keySet()).values();

@@ -7,6 +7,7 @@ import io.kq.broker.partition.simulation.Violation;
 import io.kq.log.PartitionLog;
 import io.kq.protocol.tier.TierPointer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,6 +25,9 @@ final class KeyedScenario {
     private final Operator operator;
     private final List<History> histories;
     private final List<KeyedProducer> producers = new ArrayList<>();
+
+    /** Tombstones that a leader removed while a replica that lacked them was away. */
+    private final List<String> expiredDuringOutage = new ArrayList<>();
 
     KeyedScenario(Cluster cluster) {
         this.cluster = cluster;
@@ -47,6 +51,12 @@ final class KeyedScenario {
                 checkReplica(history, nodeId);
             }
         }
+        // Checked last, so that the scans also test the replica's own defence: it copies the log
+        // again.
+        Violation.check(
+                expiredDuringOutage.isEmpty(),
+                "tombstone expired during an outage",
+                expiredDuringOutage::toString);
         operator.checkMemoryReleased();
     }
 
@@ -69,8 +79,37 @@ final class KeyedScenario {
                 new KeyedConsumer(cluster, history, isolation).browse();
             }
         }
-        new Faults(cluster, histories.get(0).ledger).start();
-        cluster.runFor(millis + Faults.DURATION_MILLIS_MAX);
+        if (cluster.workload == Workload.COMPACTION_DURING_OUTAGE) {
+            runWithOutage(millis);
+        } else {
+            new Faults(cluster, histories.get(0).ledger).start();
+            cluster.runFor(millis + Faults.DURATION_MILLIS_MAX);
+        }
+    }
+
+    private void runWithOutage(int writeMillis) {
+        Machine absent = cluster.anyOf(cluster.machines);
+        cluster.runFor(writeMillis / 2);
+        Map<History, Long> missedFrom = new LinkedHashMap<>();
+        for (History history : histories) {
+            if (history.topic.in(cluster.quorum.newest()).replicas().contains(absent.id)) {
+                missedFrom.put(history, log(history, absent.id).logEndOffset());
+            }
+        }
+        absent.crash(false);
+        cluster.runFor(writeMillis / 2 + 5 * Topic.DELETE_RETENTION_MILLIS);
+        missedFrom.forEach(this::noteExpiredTombstones);
+        absent.start();
+    }
+
+    private void noteExpiredTombstones(History history, long from) {
+        int leader = history.topic.in(cluster.quorum.newest()).leader();
+        List<Long> kept =
+                new KeyedConsumer(cluster, history, Isolation.READ_UNCOMMITTED)
+                        .scan(leader, from, log(history, leader).logEndOffset());
+        history.latestTombstones().stream()
+                .filter(offset -> offset >= from && !kept.contains(offset))
+                .forEach(offset -> expiredDuringOutage.add(history.topic + " at " + offset));
     }
 
     /** Replicas compact and track transactions on their own, so each can be wrong alone. */

@@ -29,6 +29,9 @@ enum Milestone {
     REMOVED_MARKER_REPLICATED;
 
     boolean isExpectedIn(Workload workload) {
+        if (workload == Workload.COMPACTION_DURING_OUTAGE) {
+            return this == TOMBSTONE_EXPIRED;
+        }
         return switch (this) {
             case DUPLICATE_ACKNOWLEDGED, READ_FROM_A_FOLLOWER -> true;
             // Every workload reaches these, but only this one has enough seeds to rely on it.

@@ -1,8 +1,9 @@
 package io.kq.broker.simulation;
 
-import io.kq.broker.partition.core.leader.LeaderRules;
-import io.kq.broker.partition.core.leader.LeaderState;
+import io.kq.broker.partition.core.leader.LeaderBugs;
 import io.kq.log.compaction.CompactionPolicy;
+import io.kq.runtime.SourceEdit;
+import java.util.List;
 
 /** A bug that the simulation must find. */
 enum PlantedBug {
@@ -34,6 +35,8 @@ enum PlantedBug {
     TOMBSTONES_EXPIRE_AT_ONCE,
     /** Compaction removes tombstones that a replica has yet to copy. */
     LAGGING_REPLICA_IGNORED,
+    /** The same, and the replica does not notice that it has missed them. */
+    MISSED_TOMBSTONES_IGNORED,
     FOLLOWERS_NOT_COMPACTED;
 
     CompactionPolicy compactionPolicy(CompactionPolicy right) {
@@ -44,22 +47,23 @@ enum PlantedBug {
                 this == TOMBSTONES_EXPIRE_AT_ONCE ? 0 : right.deleteRetentionMillis(),
                 right.segmentBytes(),
                 right.segmentAgeMillis(),
-                this != LAGGING_REPLICA_IGNORED && right.hasReplicaBehind());
+                this != LAGGING_REPLICA_IGNORED
+                        && this != MISSED_TOMBSTONES_IGNORED
+                        && right.hasReplicaBehind());
     }
 
-    LeaderRules leaderRules() {
-        LeaderRules right = LeaderRules.STANDARD;
-        return new LeaderRules(
-                this == COMMIT_WITHOUT_FOLLOWERS
-                        ? LeaderState::ownEndOffset
-                        : right.highWatermark(),
-                this == MATCH_BY_LENGTH
-                        ? (asked, state) -> asked.endOffset() <= state.logEndOffset()
-                        : right.match(),
-                right.acks(),
-                right.join(),
-                right.readers(),
-                right.unknownOutcome(),
-                right.epochEnd());
+    /** Empty for a bug that is planted in the simulation's own parts. */
+    List<SourceEdit> edits() {
+        return switch (this) {
+            case COMMIT_WITHOUT_FOLLOWERS -> List.of(LeaderBugs.FOLLOWERS_IGNORED);
+            case MATCH_BY_LENGTH -> List.of(LeaderBugs.MATCH_BY_LENGTH);
+            case MISSED_TOMBSTONES_IGNORED ->
+                    List.of(
+                            new SourceEdit(
+                                    "MissedTombstones",
+                                    "batch.header().lacksTombstone()",
+                                    "false"));
+            default -> List.of();
+        };
     }
 }

@@ -57,8 +57,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Invariants: it appends only what the leader of its current epoch pushes, and no batch of a
  * later epoch (R11). While it follows, {@code acknowledged end <= log end}. Its log is truncated or
- * replaced only in {@link Phase#CUTTING}, which excludes appends. A violation takes the replica out
- * of service.
+ * replaced only in {@link Phase#TRUNCATING}, which excludes appends. A violation takes the replica
+ * out of service.
  */
 public final class PartitionFollower implements Follower {
 
@@ -172,7 +172,7 @@ public final class PartitionFollower implements Follower {
 
     /** Whether it is changing its log, so that no other role may use the log yet. */
     public boolean isChangingFiles() {
-        return state().phase() == Phase.CUTTING;
+        return state().phase() == Phase.TRUNCATING;
     }
 
     /** Whether it refuses to truncate committed records. Never waits for an append. */
@@ -440,7 +440,7 @@ public final class PartitionFollower implements Follower {
     private void changeLog(String operation, Runnable work) {
         files.run(
                 () -> {
-                    checkPhase(Phase.CUTTING);
+                    checkPhase(Phase.TRUNCATING);
                     try {
                         work.run();
                         LOG.info(

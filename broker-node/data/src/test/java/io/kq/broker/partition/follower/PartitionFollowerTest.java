@@ -445,7 +445,7 @@ class PartitionFollowerTest {
     }
 
     private void retryWithRoomOnTheDisk() {
-        assertThat(follower.state().phase()).isEqualTo(Phase.CUTTING);
+        assertThat(follower.state().phase()).isEqualTo(Phase.TRUNCATING);
         files.failure = null;
         clock.advance(Duration.ofSeconds(5));
         loop.runDue();

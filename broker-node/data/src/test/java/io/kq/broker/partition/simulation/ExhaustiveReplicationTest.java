@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.partition.simulation.SmallCluster.Bounds;
+import io.kq.runtime.Mutant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,12 +49,11 @@ class ExhaustiveReplicationTest {
                 "UNCLEAN_RESTART_STAYS"
             })
     void findsTheWrongRule(Canary canary) {
-        assertThatThrownBy(
-                        () ->
-                                explore(
-                                        new Bounds(2, 1, 2, 2, 2, true),
-                                        canary.rules(),
-                                        STATES_OF_A_CANARY))
+        Mutant.Probe<Integer> search =
+                () ->
+                        explore(new Bounds(2, 1, 2, 2, 2, true), canary.rules(), STATES_OF_A_CANARY)
+                                .depth();
+        assertThatThrownBy(() -> Mutant.call(canary.edits(), search))
                 .isInstanceOf(AssertionError.class);
     }
 }

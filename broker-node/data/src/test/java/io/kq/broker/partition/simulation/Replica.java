@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica {
 
     /** The deciding code, with the policies of this cluster. */
-    public record Cores(
-            LeaderCore leader, FollowerCore follower, boolean fsync, Rules.ShellRules shell) {}
+    public record Cores(LeaderCore leader, FollowerCore follower, boolean fsync, Rules shell) {}
 
     private final int nodeId;
     private final int partition;
@@ -152,7 +151,7 @@ public final class Replica {
     Optional<ReplicaReport> report() {
         if (aligning
                 || (following != null
-                        && following.state().phase() == FollowerState.Phase.CUTTING)) {
+                        && following.state().phase() == FollowerState.Phase.TRUNCATING)) {
             return Optional.empty();
         }
         if (cores.fsync()) {
@@ -246,7 +245,7 @@ public final class Replica {
     private boolean stopFollowing(FollowedLeader nobody) {
         Following ending = follower();
         ending.input(new FollowerInput.LeaderChanged(nobody));
-        if (ending.state().phase() == FollowerState.Phase.CUTTING) {
+        if (ending.state().phase() == FollowerState.Phase.TRUNCATING) {
             return false;
         }
         carried = state();

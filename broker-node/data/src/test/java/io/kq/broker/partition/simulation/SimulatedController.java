@@ -7,7 +7,6 @@ import io.kq.metadata.controller.ControllerPorts;
 import io.kq.metadata.controller.RecordLog;
 import io.kq.metadata.controller.ReplicaProbe;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.heap.StoreHeap;
@@ -31,7 +30,6 @@ final class SimulatedController {
             VirtualTime time,
             RandomSource random,
             ControllerConfig config,
-            ReplicaRules rules,
             RecordLog log,
             BrokerProbe probe,
             ReplicaProbe replicaProbe) {
@@ -50,7 +48,6 @@ final class SimulatedController {
                                 probe,
                                 replicaProbe,
                                 StoreHeap.UNLIMITED),
-                        PARTITIONS_PER_BATCH_MAX,
-                        rules);
+                        PARTITIONS_PER_BATCH_MAX);
     }
 }

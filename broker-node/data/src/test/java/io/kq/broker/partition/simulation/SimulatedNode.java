@@ -1,7 +1,6 @@
 package io.kq.broker.partition.simulation;
 
 import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.simulation.Rules.ShellRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -149,7 +148,7 @@ final class SimulatedNode {
         machineOn = true;
         SimulatedProcess started = new SimulatedProcess(this, world);
         process = started;
-        ShellRules shell = world.rules().shell();
+        Rules shell = world.rules();
         boolean clean = cleanMarker || (shell.trustsSameBoot() && sameBoot);
         cleanMarker = false;
         world.trace().add("n" + id + " starts" + (clean ? "" : ", uncleanly"));

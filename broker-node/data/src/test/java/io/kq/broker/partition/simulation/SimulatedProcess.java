@@ -121,7 +121,7 @@ final class SimulatedProcess extends CheckedPorts {
     private void apply(MetadataImage image) {
         BrokerImage self = image.brokers().get(node.id());
         boolean own = self != null && self.brokerEpoch() == brokerEpoch;
-        if (world.rules().shell().rolesFromOwnImages() && !own) {
+        if (world.rules().rolesFromOwnImages() && !own) {
             return;
         }
         for (int p = 0; p < replicas.length; p++) {

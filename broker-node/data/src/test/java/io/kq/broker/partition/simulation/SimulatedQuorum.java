@@ -7,7 +7,6 @@ import io.kq.metadata.controller.FormerLeader;
 import io.kq.metadata.controller.ReplicaProbe;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.AppliedEntry;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
@@ -75,7 +74,6 @@ public final class SimulatedQuorum {
             VirtualTime time,
             RandomSource random,
             ControllerConfig config,
-            ReplicaRules rules,
             BrokerProbe probe,
             ReplicaProbe replicaProbe,
             Listener listener,
@@ -91,7 +89,6 @@ public final class SimulatedQuorum {
                             time,
                             random,
                             config,
-                            rules,
                             batch -> append(voters[voter], batch),
                             probe,
                             replicaProbe);

@@ -61,11 +61,11 @@ final class SmallCluster implements PartitionTruth.Disks {
         this.bounds = bounds;
         this.cores =
                 new Replica.Cores(
-                        new LeaderCore(rules.leader(), new LagBounds(LAG_MAX, LAG_MAX), 0),
-                        new FollowerCore(rules.follower(), 0),
+                        new LeaderCore(new LagBounds(LAG_MAX, LAG_MAX), 0),
+                        new FollowerCore(0),
                         false,
-                        rules.shell());
-        this.quorum = new SmallQuorum(bounds.nodes(), bounds.minIsr(), rules.controller());
+                        rules);
+        this.quorum = new SmallQuorum(bounds.nodes(), bounds.minIsr());
         this.nodes = new SmallNode[bounds.nodes()];
         this.truth = new PartitionTruth(0, this);
         for (int id = 0; id < nodes.length; id++) {

@@ -9,7 +9,6 @@ import io.kq.metadata.decision.Turn;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.placement.ReplicaRules;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
@@ -33,9 +32,9 @@ final class SmallQuorum {
     private final IsrDecisions isrs;
     private final List<MetadataImage> images = new ArrayList<>();
 
-    SmallQuorum(int nodes, int minIsr, ReplicaRules rules) {
-        brokers = new BrokerDecisions(100, rules);
-        isrs = new IsrDecisions(rules);
+    SmallQuorum(int nodes, int minIsr) {
+        brokers = new BrokerDecisions(100);
+        isrs = new IsrDecisions();
         images.add(MetadataImage.EMPTY);
         for (int id = 0; id < nodes; id++) {
             register(id, false);

@@ -81,10 +81,10 @@ final class World {
         }
         this.cores =
                 new Replica.Cores(
-                        new LeaderCore(rules.leader(), lagBounds(options), millis(150)),
-                        new FollowerCore(rules.follower(), millis(60)),
+                        new LeaderCore(lagBounds(options), millis(150)),
+                        new FollowerCore(millis(60)),
                         options.fsync(),
-                        rules.shell());
+                        rules);
         this.nemesis = new Nemesis(this);
         this.network = new Network(time, random, options.nodes(), trace);
         this.truths = new PartitionTruth[options.partitions()];
@@ -100,14 +100,7 @@ final class World {
         }
         this.quorum =
                 new SimulatedQuorum(
-                        time,
-                        random,
-                        config(),
-                        rules.controller(),
-                        calls::probe,
-                        calls,
-                        new Commits(this),
-                        trace);
+                        time, random, config(), calls::probe, calls, new Commits(this), trace);
     }
 
     /** Who is away leaves sooner than who is slow, as with the defaults. */

@@ -1,17 +1,7 @@
 package io.kq.broker.request.transaction.simulation;
 
-import static io.kq.metadata.transaction.TransactionProtocol.STRICT;
-
-import io.kq.metadata.transaction.Transaction;
-import io.kq.metadata.transaction.TransactionProtocol;
-import io.kq.metadata.transaction.TransactionRequest;
-import io.kq.metadata.transaction.TransactionRequest.Abort;
-import io.kq.metadata.transaction.TransactionRequest.End;
-import io.kq.metadata.transaction.TransactionRequest.Init;
-import io.kq.metadata.transaction.TransactionState;
-import io.kq.metadata.transaction.TransactionStatus;
-import io.kq.metadata.transaction.Transition;
-import java.util.Optional;
+import io.kq.runtime.SourceEdit;
+import java.util.List;
 
 /** A defect that the simulation must find, and the violation that reveals it. */
 enum Bug {
@@ -38,37 +28,42 @@ enum Bug {
         this.invariant = invariant;
     }
 
-    /** The coordinator's rules, with this defect if it is one of theirs. */
-    TransactionProtocol protocol() {
-        return (input, request) -> {
-            TransactionStatus status = input.known().map(Transaction::status).orElse(null);
-            return status == null ? STRICT.decide(input, request) : decide(input, status, request);
+    /** Empty for a defect that is planted in the simulation's own parts. */
+    List<SourceEdit> edits() {
+        return switch (this) {
+            case END_KEEPS_THE_EPOCH ->
+                    inStep(
+                            "(End) request);",
+                            "new End(((End) request).producer(), ((End) request).commit(),"
+                                    + " false));");
+            case TIMEOUT_KEEPS_THE_EPOCH ->
+                    inStep(
+                            "return endAndBump(status, PREPARE_ABORT, Cause.ABORT);",
+                            "return end(status, new End(status.producer(), false, false));");
+            case FENCED_PRODUCER_MAY_RECOVER ->
+                    inStep(
+                            "init(known.status(), init)",
+                            "init(known.status(), new Init(init.timeoutMillis(),"
+                                    + " Optional.empty()))");
+            case REPEATED_END_IGNORES_THE_OUTCOME ->
+                    inStep(
+                            "if (isRepeated(status, request)) {",
+                            """
+                            if (status.state() != ONGOING) {
+                                boolean commit = status.state().hasOutcome(true);
+                                request = new End(request.producer(), commit, request.bumpEpoch());
+                            }
+                            if (isRepeated(status, request)) {\
+                            """);
+            case INIT_FORGETS_THE_OPEN_TRANSACTION ->
+                    inStep(
+                            "new AwaitMarkers(bumped(status, PREPARE_ABORT, next, cause))",
+                            "new Respond(bumped(status, PREPARE_ABORT, next, cause).completed())");
+            default -> List.of();
         };
     }
 
-    private Transition decide(
-            TransactionProtocol.Input input, TransactionStatus status, TransactionRequest request) {
-        boolean open = status.state() == TransactionState.ONGOING;
-        if (this == END_KEEPS_THE_EPOCH && request instanceof End end) {
-            return STRICT.decide(input, new End(end.producer(), end.commit(), false));
-        }
-        if (this == TIMEOUT_KEEPS_THE_EPOCH && request instanceof Abort && open) {
-            return STRICT.decide(input, new End(status.producer(), false, false));
-        }
-        if (this == FENCED_PRODUCER_MAY_RECOVER && request instanceof Init init) {
-            return STRICT.decide(input, new Init(init.timeoutMillis(), Optional.empty()));
-        }
-        if (this == REPEATED_END_IGNORES_THE_OUTCOME && request instanceof End end && !open) {
-            return STRICT.decide(
-                    input,
-                    new End(end.producer(), status.state().hasOutcome(true), end.bumpEpoch()));
-        }
-        Transition strict = STRICT.decide(input, request);
-        if (this == INIT_FORGETS_THE_OPEN_TRANSACTION
-                && open
-                && strict instanceof Transition.AwaitMarkers await) {
-            return new Transition.Respond(await.status().completed());
-        }
-        return strict;
+    private static List<SourceEdit> inStep(String original, String replacement) {
+        return List.of(new SourceEdit("TransactionStep", original, replacement));
     }
 }

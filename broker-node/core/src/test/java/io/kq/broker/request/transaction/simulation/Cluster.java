@@ -65,7 +65,7 @@ final class Cluster implements TransactionPorts {
         TransactionLink link = new TransactionLink();
         link.connect(this);
         TransactionEnvironment environment =
-                new TransactionEnvironment(link, world.bug.protocol(), Duration.ofDays(1), counts);
+                new TransactionEnvironment(link, Duration.ofDays(1), counts);
         for (int shard = 0; shard < 2; shard++) {
             List<ShardRecord> initial = new ArrayList<>();
             for (String id : ids) {

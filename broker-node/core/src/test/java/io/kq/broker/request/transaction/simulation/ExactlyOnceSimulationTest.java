@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.kq.runtime.Mutant;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -93,19 +94,19 @@ class ExactlyOnceSimulationTest {
     @ParameterizedTest
     @EnumSource(value = Bug.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     @Tag("slow")
-    void findsAPlantedBug(Bug bug) {
-        OptionalLong seed =
-                LongStream.rangeClosed(1, SEARCH_SEEDS_MAX)
-                        .filter(
-                                one ->
-                                        new TransactionSimulation(one, bug)
-                                                .run().violations().stream()
-                                                        .anyMatch(
-                                                                found ->
-                                                                        found.startsWith(
-                                                                                bug.invariant)))
-                        .findFirst();
+    void findsAPlantedBug(Bug bug) throws Exception {
+        OptionalLong seed = Mutant.call(bug.edits(), () -> firstSeedThatFinds(bug));
         System.out.println(bug + ": " + seed);
         assertThat(seed).as("a seed that breaks " + bug.invariant).isPresent();
+    }
+
+    private static OptionalLong firstSeedThatFinds(Bug bug) {
+        return LongStream.rangeClosed(1, SEARCH_SEEDS_MAX)
+                .filter(
+                        seed ->
+                                new TransactionSimulation(seed, bug)
+                                        .run().violations().stream()
+                                                .anyMatch(found -> found.startsWith(bug.invariant)))
+                .findFirst();
     }
 }

@@ -45,27 +45,29 @@ import java.util.List;
  */
 public final class FollowerCore {
 
-    private final FollowerRules rules;
+    /** The {@link #readableEnd} of a follower from which consumers may read nothing. */
+    public static final long NOT_READABLE = -1;
+
     private final long maxBackoffNanos;
 
     /**
-     * Creates a core with the production rules.
+     * Creates a core.
      *
      * @param maxBackoffNanos the maximum backoff after a subscription was rejected or lost
      */
     public FollowerCore(long maxBackoffNanos) {
-        this(FollowerRules.STANDARD, maxBackoffNanos);
-    }
-
-    /** Creates a core with the given rules, for tests. */
-    public FollowerCore(FollowerRules rules, long maxBackoffNanos) {
-        this.rules = rules;
         this.maxBackoffNanos = maxBackoffNanos;
     }
 
-    /** The exclusive end of what consumers may read, or {@link ReadableEnd#NONE}. */
+    /**
+     * The exclusive end of what consumers may read, or {@link #NOT_READABLE} (rule 42, R19). It is
+     * the high watermark, unless the log is being truncated or is known to differ from the
+     * leader's. One that was learned before an unclean election says nothing about the present log.
+     */
     public long readableEnd(FollowerState state) {
-        return rules.reads().of(state);
+        boolean intact = state.phase() != Phase.TRUNCATING && state.phase() != Phase.HALTED;
+        boolean current = state.leader().history().includes(state.watermark().epoch());
+        return intact && current ? state.highWatermark() : NOT_READABLE;
     }
 
     /** The state after a step, and the effects that the caller must execute. */
@@ -166,7 +168,9 @@ public final class FollowerCore {
             effects.add(unsubscribe(state));
         }
         FollowerState next = state.withLeader(leader);
-        return next.phase() == Phase.CUTTING ? new Step(next, effects) : subscribe(next, effects);
+        return next.phase() == Phase.TRUNCATING
+                ? new Step(next, effects)
+                : subscribe(next, effects);
     }
 
     private static Step subscribe(FollowerState state, List<FollowerEffect> before) {
@@ -197,8 +201,15 @@ public final class FollowerCore {
         return backOff(state, List.of(unsubscribe(state)), nowNanos);
     }
 
+    /** Whether a message belongs to the current subscription and leader epoch (rule 9, R11). */
+    private static boolean isCurrent(FollowerState state, long generation, int leaderEpoch) {
+        return state.isSubscribed()
+                && generation == state.generation()
+                && leaderEpoch == state.leader().leaderEpoch();
+    }
+
     private Step onPushed(FollowerState state, Pushed input, long nowNanos) {
-        if (!rules.responses().accepts(state, input.generation(), input.leaderEpoch())) {
+        if (!isCurrent(state, input.generation(), input.leaderEpoch())) {
             return noEffects(state);
         }
         if (state.storageFailed()) {
@@ -206,7 +217,7 @@ public final class FollowerCore {
         }
         if (input.spansLogStart() && input.leaderLogStart() >= state.log().endOffset()) {
             return new Step(
-                    state.with(Phase.CUTTING),
+                    state.with(Phase.TRUNCATING),
                     List.of(unsubscribe(state), new RestartInBatch(input.leaderLogStart())));
         }
         if (input.leaderLogStart() > state.log().endOffset()) {
@@ -274,7 +285,7 @@ public final class FollowerCore {
 
     /** Unsubscribes and starts a change to the log. {@link LogChanged} subscribes again. */
     private static Step beginLogChange(FollowerState state, FollowerEffect change) {
-        return new Step(state.with(Phase.CUTTING), List.of(unsubscribe(state), change));
+        return new Step(state.with(Phase.TRUNCATING), List.of(unsubscribe(state), change));
     }
 
     /** In a later epoch the log may no longer be the one that the controller compared. */
@@ -287,7 +298,8 @@ public final class FollowerCore {
                         && input.startOffset() <= state.log().endOffset();
         return applies
                 ? new Step(
-                        state.with(Phase.CUTTING), List.of(new DeleteBefore(input.startOffset())))
+                        state.with(Phase.TRUNCATING),
+                        List.of(new DeleteBefore(input.startOffset())))
                 : noEffects(state);
     }
 
@@ -374,13 +386,13 @@ public final class FollowerCore {
      * records that are known to be committed (rule 7).
      */
     private Step onDiverged(FollowerState state, Diverged input, long nowNanos) {
-        if (!rules.responses().accepts(state, input.generation(), input.leaderEpoch())) {
+        if (!isCurrent(state, input.generation(), input.leaderEpoch())) {
             return noEffects(state);
         }
         if (state.storageFailed()) {
             return noEffects(state.with(Phase.IDLE));
         }
-        long point = rules.truncation().point(input, state);
+        long point = truncationPoint(input);
         if (point >= state.log().endOffset()) {
             // There is nothing to truncate, so subscribe again.
             return backOff(state, List.of(), nowNanos);
@@ -390,13 +402,24 @@ public final class FollowerCore {
                         || state.log().isEmpty()
                         || (state.log().mark().startInferred()
                                 && state.highWatermark() == state.log().startOffset())
-                        || !state.leader().history().includes(state.watermark().epoch())
-                        || rules.cutsCommitted();
+                        || !state.leader().history().includes(state.watermark().epoch());
         if (!allowed) {
             return new Step(
                     state.with(Phase.HALTED), List.of(new Halt(point, state.highWatermark())));
         }
-        return new Step(state.with(Phase.CUTTING), List.of(truncation(state, input, point)));
+        return new Step(state.with(Phase.TRUNCATING), List.of(truncation(state, input, point)));
+    }
+
+    /**
+     * The lesser of the epoch's end in the leader's log, and the end of the largest epoch not above
+     * it in the follower's (rule 6, KIP-101, KIP-279). It is never based on the high watermark,
+     * which may lag behind committed records. A leader without such an epoch sends its log start,
+     * before which nothing can be compared or is needed.
+     */
+    private static long truncationPoint(Diverged diverged) {
+        return diverged.epoch() < 0
+                ? diverged.endOffset()
+                : Math.min(diverged.endOffset(), diverged.ownEpochEnd());
     }
 
     /**
@@ -413,7 +436,7 @@ public final class FollowerCore {
 
     private static Step onLogChanged(FollowerState state, LogEnds log) {
         FollowerState next = state.with(log, state.watermark().within(log));
-        if (next.phase() != Phase.CUTTING) {
+        if (next.phase() != Phase.TRUNCATING) {
             return noEffects(next);
         }
         return next.storageFailed() ? noEffects(next.with(Phase.IDLE)) : subscribe(next, List.of());

@@ -32,7 +32,7 @@ public record FollowerState(
         /** The leader has accepted the subscription and pushes records. */
         FOLLOWING,
         /** The log is being truncated, restarted or marked. Nothing is appended meanwhile. */
-        CUTTING,
+        TRUNCATING,
         /** The subscription was rejected or lost. The follower backs off before the next. */
         PAUSING,
         /** Replication has stopped, because it would truncate committed records (rule 7). */

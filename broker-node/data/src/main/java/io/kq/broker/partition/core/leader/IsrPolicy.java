@@ -11,11 +11,9 @@ import java.util.List;
  */
 final class IsrPolicy {
 
-    private final IsrJoin join;
     private final LagBounds bounds;
 
-    IsrPolicy(IsrJoin join, LagBounds bounds) {
-        this.join = join;
+    IsrPolicy(LagBounds bounds) {
         this.bounds = bounds;
     }
 
@@ -48,7 +46,22 @@ final class IsrPolicy {
             return false;
         }
         return state.isr().committed().contains(view.replica())
-                || (view.mayJoin() && progress.subscribed() && join.mayJoin(progress, view, state));
+                || (view.mayJoin() && progress.subscribed() && hasCaughtUp(progress, view, state));
+    }
+
+    /**
+     * Whether the registered incarnation (R12) has acknowledged, in this epoch, up to the high
+     * watermark and the start of the epoch. The second matters because a new leader's high
+     * watermark may be below committed records (R13). It must also have applied the leader's
+     * deletions (R18).
+     */
+    private static boolean hasCaughtUp(
+            FollowerProgress progress, ReplicaView view, LeaderState state) {
+        return progress.hasAcknowledged()
+                && progress.brokerEpoch() == view.brokerEpoch()
+                && progress.logStartOffset() >= state.logStartOffset()
+                && progress.endOffset() >= state.highWatermark()
+                && progress.endOffset() >= state.term().epochStartOffset();
     }
 
     private static List<Integer> withoutLeader(LeaderState state) {

@@ -21,9 +21,6 @@ import io.kq.broker.partition.core.leader.LeaderInput.Subscribed;
 import io.kq.broker.partition.core.leader.LeaderInput.Ticked;
 import io.kq.broker.partition.core.leader.LeaderInput.Unsubscribed;
 import io.kq.broker.partition.core.leader.LeaderInput.ViewChanged;
-import io.kq.broker.partition.core.leader.LeaderRules.EpochEnd;
-import io.kq.broker.partition.core.leader.LeaderRules.Readers;
-import io.kq.broker.partition.core.leader.LeaderRules.UnknownOutcome;
 import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,27 +42,25 @@ public final class LeaderCore {
 
     private static final Duration PROPOSAL_PAUSE = Duration.ofMillis(500);
 
-    private final LeaderRules rules;
     private final IsrPolicy isrPolicy;
     private final long proposalPauseNanos;
 
     /**
-     * Creates a core with the production rules.
+     * Creates a core with the default backoff of proposals.
      *
      * @param bounds how long a follower may lag before it should leave the ISR
      */
     public LeaderCore(LagBounds bounds) {
-        this(LeaderRules.STANDARD, bounds, PROPOSAL_PAUSE.toNanos());
+        this(bounds, PROPOSAL_PAUSE.toNanos());
     }
 
     /**
-     * Creates a core with the given rules, for tests.
+     * Creates a core.
      *
      * @param proposalPauseNanos the backoff after a proposal that failed or has an unknown outcome
      */
-    public LeaderCore(LeaderRules rules, LagBounds bounds, long proposalPauseNanos) {
-        this.rules = rules;
-        this.isrPolicy = new IsrPolicy(rules.join(), bounds);
+    public LeaderCore(LagBounds bounds, long proposalPauseNanos) {
+        this.isrPolicy = new IsrPolicy(bounds);
         this.proposalPauseNanos = proposalPauseNanos;
     }
 
@@ -77,8 +72,7 @@ public final class LeaderCore {
      * be lower than one that the previous leader reported (R5, KIP-207).
      */
     public boolean isReadable(LeaderState state) {
-        return rules.readers() == Readers.ALWAYS
-                || state.highWatermark() >= state.term().epochStartOffset();
+        return state.highWatermark() >= state.term().epochStartOffset();
     }
 
     /**
@@ -152,9 +146,9 @@ public final class LeaderCore {
             return advanceAndPropose(state, state, nowNanos);
         }
         if (input instanceof Resigned) {
-            return new Step(
-                    state.withResigned(),
-                    rules.epochEnd() == EpochEnd.KEEPS ? List.of() : List.of(new AbandonWaiting()));
+            // The next leader may truncate and reuse their offsets, so pending appends fail with an
+            // unknown outcome (rule 2, R16).
+            return new Step(state.withResigned(), List.of(new AbandonWaiting()));
         }
         throw new IllegalStateException("no rule for " + input);
     }
@@ -177,7 +171,7 @@ public final class LeaderCore {
 
     private Step onAcknowledged(LeaderState state, Acknowledged input, long nowNanos) {
         FollowerProgress progress = state.follower(input.replica());
-        if (progress == null || !rules.acks().counts(input, progress, state)) {
+        if (progress == null || !isCurrent(input, progress, state)) {
             return new Step(state, List.of());
         }
         FollowerProgress next =
@@ -185,6 +179,19 @@ public final class LeaderCore {
                         .startingAt(input.logStartOffset());
         return advanceAndPropose(
                 state, state.withFollower(input.failed() ? next.withFailure() : next), nowNanos);
+    }
+
+    /**
+     * Whether an acknowledgement describes the follower's current log (rule 13). It needs the
+     * leader's epoch (R11), the registered broker epoch (R12) and the current generation, because
+     * the follower may have truncated or lost records since an earlier one.
+     */
+    private static boolean isCurrent(
+            Acknowledged ack, FollowerProgress progress, LeaderState state) {
+        return ack.leaderEpoch() == state.term().leaderEpoch()
+                && ack.brokerEpoch() == progress.brokerEpoch()
+                && ack.generation() == progress.generation()
+                && ack.endOffset() <= state.logEndOffset();
     }
 
     private Step onSubscribed(LeaderState state, Subscribed input) {
@@ -197,13 +204,33 @@ public final class LeaderCore {
                 state.withFollower(progress.subscribed(input.generation()))
                         .withLogStart(input.logStartOffset());
         LeaderEffect effect =
-                rules.match().contains(input, state)
+                isPrefixOfLeaderLog(input, state)
                         ? new Push(
                                 input.replica(),
                                 input.generation(),
                                 Math.max(input.endOffset(), input.logStartOffset()))
                         : divergence(input);
         return new Step(next, List.of(effect));
+    }
+
+    /**
+     * Whether all that the follower has is in the leader's log, or before its start (rule 5).
+     *
+     * <p>The leader's log must have the follower's last epoch, and that epoch must reach the
+     * follower's end (KIP-101, KIP-279). Nothing before the log start can be compared. An empty log
+     * that starts after the leader's has no epoch to compare: it is trusted only from a replica
+     * that may lead, and any other replica restarts its log.
+     */
+    private static boolean isPrefixOfLeaderLog(Subscribed follower, LeaderState state) {
+        if (follower.endOffset() <= follower.logStartOffset()) {
+            return true;
+        }
+        if (follower.lastEpoch() < 0) {
+            return follower.endOffset() <= state.logEndOffset()
+                    && state.mayLead(follower.replica(), follower.brokerEpoch());
+        }
+        return follower.ownEpoch() == follower.lastEpoch()
+                && follower.ownEpochEnd() >= follower.endOffset();
     }
 
     /**
@@ -300,9 +327,9 @@ public final class LeaderCore {
         if (input.outcome() == Outcome.TAKEN) {
             return state;
         }
-        boolean rejected =
-                input.outcome() == Outcome.REFUSED
-                        || rules.unknownOutcome() == UnknownOutcome.FORGOTTEN;
+        // A proposal with an unknown outcome may have been accepted, so its members still count for
+        // the high watermark (rule 20).
+        boolean rejected = input.outcome() == Outcome.REFUSED;
         return state.withPending(
                 rejected ? pending.refused(retryAtNanos) : pending.inDoubt(retryAtNanos));
     }
@@ -350,7 +377,7 @@ public final class LeaderCore {
 
     /** Advances the high watermark if possible, and acknowledges the appends that are satisfied. */
     private Step advanceHighWatermark(LeaderState before, LeaderState changed) {
-        long highWatermark = Math.max(changed.highWatermark(), rules.highWatermark().of(changed));
+        long highWatermark = Math.max(changed.highWatermark(), replicatedEnd(changed));
         boolean moved = highWatermark > changed.highWatermark();
         LeaderState next = moved ? changed.withHighWatermark(highWatermark) : changed;
         boolean ownEndAdvanced = next.ownEndOffset() > before.ownEndOffset();
@@ -365,5 +392,31 @@ public final class LeaderCore {
             return new Step(next, List.of(new AnswerLeaderAcks(next.ownEndOffset())));
         }
         return new Step(next, moved ? List.of(new AnswerCommitted(highWatermark)) : List.of());
+    }
+
+    /**
+     * The least end offset in the maximal ISR: the committed members and the proposed ones (rules
+     * 12 to 14). The controller may already have accepted a proposal and could elect its members
+     * (R9; AsyncIsr.tla shows the data loss otherwise). A member that has not acknowledged in this
+     * epoch keeps the high watermark from advancing, as does a committed ISR below the minimum
+     * (R10, KIP-966).
+     */
+    private static long replicatedEnd(LeaderState state) {
+        if (!state.isr().isEnough()) {
+            return state.highWatermark();
+        }
+        long least = state.ownEndOffset();
+        List<Integer> committed = state.isr().committed();
+        for (int i = 0; i < committed.size(); i++) {
+            least = Math.min(least, state.endOf(committed.get(i)));
+        }
+        List<FollowerProgress> followers = state.followers();
+        for (int i = 0; i < followers.size(); i++) {
+            FollowerProgress follower = followers.get(i);
+            if (state.isProposed(follower.replica())) {
+                least = Math.min(least, follower.endOffset());
+            }
+        }
+        return least;
     }
 }

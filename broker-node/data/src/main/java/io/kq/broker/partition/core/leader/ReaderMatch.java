@@ -14,7 +14,7 @@ public final class ReaderMatch {
      *
      * <p>A consumer sends the epoch of its last record or a later one, which need not have a record
      * in this log (KIP-320). So only the epoch's end is compared, unlike for a follower (KIP-101,
-     * {@link LogMatch}).
+     * {@link LeaderCore}).
      *
      * @param ownEpochEnd the start of the first epoch in this log after the consumer's, or the log
      *     end if there is none

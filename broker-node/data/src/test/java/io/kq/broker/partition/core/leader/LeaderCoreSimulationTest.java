@@ -8,13 +8,16 @@ import io.kq.broker.partition.core.leader.LeaderInput.BecameDurable;
 import io.kq.broker.partition.core.leader.LeaderInput.ProposalAnswered;
 import io.kq.broker.partition.core.leader.LeaderInput.Subscribed;
 import io.kq.broker.partition.core.leader.LeaderInput.ViewChanged;
+import io.kq.runtime.Mutant;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.SourceEdit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any order of events, checked after each against what is true of the copies. */
@@ -42,9 +45,9 @@ class LeaderCoreSimulationTest {
         /** Those of them that a proposal of unknown outcome names. */
         private final Set<Integer> inDoubt = new TreeSet<>();
 
-        World(RandomSource random, LeaderRules rules) {
+        World(RandomSource random) {
             this.random = random;
-            this.core = new LeaderCore(rules, new LagBounds(LAG_MAX, LAG_MAX / 4), 3);
+            this.core = new LeaderCore(new LagBounds(LAG_MAX, LAG_MAX / 4), 3);
             boolean fsync = random.nextInt(2) == 0;
             this.state =
                     LeaderState.elected(
@@ -142,8 +145,8 @@ class LeaderCoreSimulationTest {
         }
     }
 
-    private static void run(long seed, LeaderRules rules) {
-        World world = new World(RandomSource.seeded(seed), rules);
+    private static void run(long seed) {
+        World world = new World(RandomSource.seeded(seed));
         for (int i = 0; i < STEPS; i++) {
             world.event();
         }
@@ -154,7 +157,7 @@ class LeaderCoreSimulationTest {
         for (int i = 0; i < RUNS; i++) {
             long seed = SEED + i;
             try {
-                run(seed, LeaderRules.STANDARD);
+                run(seed);
             } catch (AssertionError e) {
                 throw new AssertionError("again with -Dkq.seed=" + seed, e);
             }
@@ -163,16 +166,23 @@ class LeaderCoreSimulationTest {
 
     /** The simulation is able to find what it looks for. */
     @Test
-    void findsTheHistoricalWrongRules() {
-        assertThat(isFound(Wrong.highWatermark(HighWatermark::leastCommitted))).isTrue();
-        assertThat(isFound(Wrong.highWatermark(Wrong.WITHOUT_MINIMUM))).isTrue();
-        assertThat(isFound(Wrong.unknownOutcomeForgotten())).isTrue();
+    @Tag("heavy")
+    void findsTheHistoricalWrongRules() throws Exception {
+        for (SourceEdit bug :
+                List.of(
+                        LeaderBugs.PROPOSED_MEMBERS_IGNORED,
+                        LeaderBugs.MIN_ISR_IGNORED,
+                        LeaderBugs.UNKNOWN_OUTCOME_FORGOTTEN)) {
+            assertThat(Mutant.call(bug, LeaderCoreSimulationTest::findsAViolation))
+                    .as("%s", bug)
+                    .isTrue();
+        }
     }
 
-    private static boolean isFound(LeaderRules wrong) {
+    private static boolean findsAViolation() {
         for (int i = 0; i < RUNS; i++) {
             try {
-                run(SEED + i, wrong);
+                run(SEED + i);
             } catch (AssertionError found) {
                 return true;
             }

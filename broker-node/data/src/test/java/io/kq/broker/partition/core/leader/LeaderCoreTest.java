@@ -1,8 +1,6 @@
 package io.kq.broker.partition.core.leader;
 
-import static io.kq.broker.partition.core.leader.SteppedLeader.BOUNDS;
 import static io.kq.broker.partition.core.leader.SteppedLeader.EPOCH;
-import static io.kq.broker.partition.core.leader.SteppedLeader.PAUSE;
 import static io.kq.broker.partition.core.leader.SteppedLeader.elected;
 import static io.kq.broker.partition.core.leader.SteppedLeader.isr;
 import static io.kq.broker.partition.core.leader.SteppedLeader.members;
@@ -22,7 +20,9 @@ import io.kq.broker.partition.core.leader.LeaderInput.ControllerReach;
 import io.kq.broker.partition.core.leader.LeaderInput.Resigned;
 import io.kq.broker.partition.core.leader.LeaderInput.Subscribed;
 import io.kq.broker.partition.core.leader.LeaderInput.ViewChanged;
+import io.kq.runtime.Mutant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The leader's rules of docs/internals/replication.md, by their numbers. */
@@ -104,13 +104,17 @@ class LeaderCoreTest {
 
     /** Rule 12's canary: by the committed ISR alone, a record is committed that member 2 lacks. */
     @Test
-    void ignoringProposedMembersCommitsRecordsThatTheyLack() {
-        leader.core =
-                new LeaderCore(Wrong.highWatermark(HighWatermark::leastCommitted), BOUNDS, PAUSE);
-        leader.aProposalIsInFlight();
-        leader.step(new Appended(20));
-        assertThat(leader.state.highWatermark()).isEqualTo(20);
-        assertThat(leader.state.endOf(2)).isEqualTo(10);
+    @Tag("heavy")
+    void ignoringProposedMembersCommitsRecordsThatTheyLack() throws Exception {
+        Mutant.Probe<List<Long>> highWatermarkAndEndOfMember =
+                () -> {
+                    SteppedLeader mutant = new SteppedLeader();
+                    mutant.aProposalIsInFlight();
+                    mutant.step(new Appended(20));
+                    return List.of(mutant.state.highWatermark(), mutant.state.endOf(2));
+                };
+        assertThat(Mutant.call(LeaderBugs.PROPOSED_MEMBERS_IGNORED, highWatermarkAndEndOfMember))
+                .containsExactly(20L, 10L);
     }
 
     /** Rule 14. */

@@ -19,7 +19,7 @@ final class SteppedLeader {
     static final long PAUSE = 10;
     static final LagBounds BOUNDS = new LagBounds(LAG_MAX, ABSENCE_MAX);
 
-    LeaderCore core = new LeaderCore(LeaderRules.STANDARD, BOUNDS, PAUSE);
+    LeaderCore core = new LeaderCore(BOUNDS, PAUSE);
     final List<LeaderEffect> effects = new ArrayList<>();
     LeaderState state = elected(0, 0, IsrView.alone(1, 1), false);
     long now;
