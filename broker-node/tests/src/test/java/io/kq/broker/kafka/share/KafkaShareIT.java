@@ -19,6 +19,7 @@ import io.kq.protocol.ShareStateTopic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -43,6 +45,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidRecordStateException;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AfterAll;
@@ -51,6 +54,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Kafka's share consumer and raw share requests on three nodes. Each group reads its namesake. */
 @Tag("smoke")
@@ -66,7 +71,11 @@ class KafkaShareIT {
     @BeforeAll
     void start(@TempDir Path directory) {
         cluster =
-                KafkaCluster.start(directory, 3, "share.coordinator.state.topic.num.partitions=3");
+                KafkaCluster.start(
+                        directory,
+                        3,
+                        "share.coordinator.state.topic.num.partitions=3",
+                        "group.share.min.record.lock.duration.ms=1000");
         admin = cluster.admin();
         producer = cluster.producer(Map.of("batch.size", "1024"));
     }
@@ -80,20 +89,8 @@ class KafkaShareIT {
 
     /** Creates the topic, led by node 0, and a group that starts at its beginning. */
     private Uuid queue(String name, String... configs) throws Exception {
-        List<AlterConfigOp> changes = new ArrayList<>();
-        for (int i = 0; i < configs.length; i += 2) {
-            changes.add(
-                    new AlterConfigOp(
-                            new ConfigEntry(configs[i], configs[i + 1]), AlterConfigOp.OpType.SET));
-        }
-        changes.add(
-                new AlterConfigOp(
-                        new ConfigEntry("share.auto.offset.reset", "earliest"),
-                        AlterConfigOp.OpType.SET));
-        admin.incrementalAlterConfigs(
-                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, name), changes))
-                .all()
-                .get();
+        configure(name, "share.auto.offset.reset", "earliest");
+        configure(name, configs);
         // After the configs, so that a node that leads it has them too.
         String id =
                 admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(0, 1, 2)))))
@@ -109,6 +106,19 @@ class KafkaShareIT {
         return Uuid.fromString(id);
     }
 
+    private void configure(String group, String... configs) throws Exception {
+        List<AlterConfigOp> changes = new ArrayList<>();
+        for (int i = 0; i < configs.length; i += 2) {
+            changes.add(
+                    new AlterConfigOp(
+                            new ConfigEntry(configs[i], configs[i + 1]), AlterConfigOp.OpType.SET));
+        }
+        admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), changes))
+                .all()
+                .get();
+    }
+
     private void produce(String topic, int count) {
         for (int i = 0; i < count; i++) {
             ProducerRecord<byte[], byte[]> record =
@@ -119,11 +129,32 @@ class KafkaShareIT {
         producer.flush();
     }
 
+    /** Writes each value in a transaction, which commits if the value begins with "commit". */
+    private void transact(String topic, String... values) throws Exception {
+        try (var writer = cluster.producer(Map.of("transactional.id", topic))) {
+            writer.initTransactions();
+            for (String value : values) {
+                writer.beginTransaction();
+                writer.send(new ProducerRecord<>(topic, bytes(value))).get();
+                if (value.startsWith("commit")) {
+                    writer.commitTransaction();
+                } else {
+                    writer.abortTransaction();
+                }
+            }
+        }
+    }
+
     private static byte[] bytes(String text) {
         return text.getBytes(UTF_8);
     }
 
     private KafkaShareConsumer<byte[], byte[]> member(String name, String mode) {
+        return member(name, mode, Map.of());
+    }
+
+    private KafkaShareConsumer<byte[], byte[]> member(
+            String name, String mode, Map<String, String> overrides) {
         Properties properties = cluster.clientProperties();
         properties.putAll(
                 Map.of(
@@ -135,6 +166,7 @@ class KafkaShareIT {
                         "50",
                         "fetch.max.wait.ms",
                         "50"));
+        properties.putAll(overrides);
         KafkaShareConsumer<byte[], byte[]> member =
                 new KafkaShareConsumer<>(
                         properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
@@ -262,18 +294,7 @@ class KafkaShareIT {
     @Test
     void abortedRecordsAndMarkersDoNotStopTheStartOffset() throws Exception {
         queue("committed", "share.isolation.level", "read_committed");
-        try (var writer = cluster.producer(Map.of("transactional.id", "writer"))) {
-            writer.initTransactions();
-            for (String value : List.of("abort", "commit", "abort")) {
-                writer.beginTransaction();
-                writer.send(new ProducerRecord<>("committed", bytes(value))).get();
-                if (value.equals("commit")) {
-                    writer.commitTransaction();
-                } else {
-                    writer.abortTransaction();
-                }
-            }
-        }
+        transact("committed", "abort", "commit", "abort");
         List<String> values = new ArrayList<>();
         try (var member = member("committed", "implicit")) {
             eventually(
@@ -352,6 +373,154 @@ class KafkaShareIT {
                     });
         }
         return !polled.contains(10L);
+    }
+
+    /** The records of the next poll that has any. */
+    private static List<ConsumerRecord<byte[], byte[]>> next(
+            KafkaShareConsumer<byte[], byte[]> member) {
+        List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+        eventually(
+                "a record",
+                () ->
+                        runAndCheck(
+                                () -> member.poll(POLL).forEach(records::add),
+                                () -> !records.isEmpty()));
+        return records;
+    }
+
+    /**
+     * Acknowledges all records until the start offset is at the end. Returns the polls that had
+     * any.
+     */
+    private List<List<ConsumerRecord<byte[], byte[]>>> drain(
+            KafkaShareConsumer<byte[], byte[]> member,
+            String name,
+            long end,
+            AcknowledgeType type) {
+        List<List<ConsumerRecord<byte[], byte[]>>> polls = new ArrayList<>();
+        eventually(
+                "the start offset " + end,
+                () -> {
+                    List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
+                    member.poll(POLL).forEach(records::add);
+                    if (records.isEmpty()) {
+                        return !polls.isEmpty() && progress(name).startOffset() == end;
+                    }
+                    records.forEach(record -> member.acknowledge(record, type));
+                    member.commitAsync();
+                    polls.add(records);
+                    return false;
+                });
+        return polls;
+    }
+
+    private static List<String> values(List<List<ConsumerRecord<byte[], byte[]>>> polls) {
+        return polls.stream()
+                .flatMap(List::stream)
+                .map(record -> new String(record.value(), UTF_8))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read_committed, record_limit", "read_uncommitted, batch_optimized"})
+    @Tag("heavy")
+    void theFirstPollHasOneRecordAndLaterOnesHaveTheRestInOrder(String level, String mode)
+            throws Exception {
+        queue(level, "share.isolation.level", level);
+        produce(level, 5);
+        transact(level, "commit 1", "abort", "commit 2");
+        List<String> expected =
+                new ArrayList<>(
+                        List.of("v0", "v1", "v2", "v3", "v4", "commit 1", "abort", "commit 2"));
+        expected.removeIf(value -> value.equals("abort") && level.equals("read_committed"));
+        try (var member = member(level, "explicit", Map.of("share.acquire.mode", mode))) {
+            var polls = drain(member, level, 11, AcknowledgeType.ACCEPT);
+            assertThat(polls.get(0)).hasSize(1);
+            assertThat(values(polls)).isEqualTo(expected);
+        }
+        assertThat(progress(level).lag()).contains(0L);
+    }
+
+    @Test
+    @Tag("heavy")
+    void aChangeToReadUncommittedAppliesToLaterRecords() throws Exception {
+        queue("changed", "share.isolation.level", "read_committed");
+        transact("changed", "abort 1", "commit 1");
+        try (var member = member("changed", "explicit")) {
+            assertThat(values(drain(member, "changed", 4, AcknowledgeType.REJECT)))
+                    .containsExactly("commit 1");
+            configure("changed", "share.isolation.level", "read_uncommitted");
+            cluster.awaitApplied();
+            transact("changed", "abort 2", "commit 2");
+            assertThat(values(drain(member, "changed", 8, AcknowledgeType.ACCEPT)))
+                    .containsExactly("abort 2", "commit 2");
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void releasedRecordsAreRedeliveredUpToTheLimitAndTheLastTimeAlone() throws Exception {
+        queue("released");
+        produce("released", 8);
+        Map<Long, List<Integer>> counts = new HashMap<>();
+        try (var member = member("released", "explicit")) {
+            for (var poll : drain(member, "released", 8, AcknowledgeType.RELEASE)) {
+                for (var record : poll) {
+                    int count = record.deliveryCount().orElseThrow();
+                    counts.computeIfAbsent(record.offset(), offset -> new ArrayList<>()).add(count);
+                    assertThat(count < 5 || poll.size() == 1).as("%s", poll).isTrue();
+                }
+            }
+        }
+        assertThat(counts.values()).hasSize(8).containsOnly(List.of(1, 2, 3, 4, 5));
+    }
+
+    @Test
+    @Tag("heavy")
+    void eachGroupDrainsABacklogWhileItsMembersComeAndGo() throws Exception {
+        queue("backlog");
+        configure("backlog-too", "share.auto.offset.reset", "earliest");
+        cluster.awaitApplied();
+        produce("backlog", 300);
+        for (String group : List.of("backlog", "backlog-too")) {
+            List<Long> accepted = new ArrayList<>();
+            while (accepted.size() < 300) {
+                try (var member = member("backlog", "explicit", Map.of("group.id", group))) {
+                    for (int goal = Math.min(300, accepted.size() + 100);
+                            accepted.size() < goal; ) {
+                        for (var record : next(member)) {
+                            member.acknowledge(record);
+                            accepted.add(record.offset());
+                        }
+                    }
+                    assertThat(member.commitSync().values()).containsExactly(Optional.empty());
+                }
+            }
+            assertThat(accepted)
+                    .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 300).boxed().toList());
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void aLateAcknowledgementFailsOnceTheRecordIsRedelivered() throws Exception {
+        queue("late", "share.record.lock.duration.ms", "1000");
+        produce("late", 1);
+        try (var slow = member("late", "explicit");
+                var other = member("late", "explicit")) {
+            var first = next(slow).get(0);
+            var second = next(other).get(0);
+            assertThat(second.deliveryCount()).contains((short) 2);
+            slow.acknowledge(first);
+            assertThat(slow.commitSync().values())
+                    .singleElement()
+                    .satisfies(
+                            error ->
+                                    assertThat(error)
+                                            .containsInstanceOf(InvalidRecordStateException.class));
+            other.acknowledge(second);
+            assertThat(other.commitSync().values()).containsExactly(Optional.empty());
+        }
     }
 
     private static boolean runAndCheck(Runnable work, BooleanSupplier condition) {
