@@ -3,6 +3,7 @@
 import math
 import os
 import re
+import shlex
 from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
@@ -15,13 +16,13 @@ TAGS = (*MAVEN_TAGS, "slow", "rotation")
 BATCH_CLASSES_MAX = 24
 JUNIT = (".ci/junit", "-Djunit.jupiter.execution.timeout.default=15m")
 
-# Name: tag, command.
+# Name: tag, command. SEED stands for a number from the commit's hash.
 SCRIPTS = {
     "linters": ("slow", ".ci/lint"),
     "scheduler": ("slow", "python3 -m unittest discover --buffer --start-directory .ci"),
     "protos": ("slow", "protocol/buf-lint.sh"),
     "fault-run": ("slow", "system-tests/fault-run.sh --schedule=short --seed=1"),
-    "secured-faults": ("slow", "system-tests/fault-run.sh --schedule=secured --seed=1"),
+    "secured-faults": ("slow", "system-tests/fault-run.sh --schedule=secured --seed=SEED"),
     "operator-run": ("slow", "system-tests/operator-run.sh --seed=1 --steps=9"),
     "kafka-clients": ("slow", "system-tests/clients/run.sh --quick"),
     "upgrade-from-0.5.0": ("slow", "system-tests/release/rolling-upgrade.sh 0.5.0"),
@@ -50,6 +51,23 @@ SCRIPTS = {
     "schema-clients": ("all", "system-tests/schemas/run.sh"),
     "alerts": ("all", "deploy/monitoring/check.sh"),
     "s3-server": ("all", "broker-node/features/remote-s3/with-seaweedfs.sh .ci/junit S3ServerTest"),
+    "s3-server-tls": ("all", "broker-node/features/remote-s3/with-minio.sh .ci/junit S3ServerTest"),
+    "spring-boot": ("all", "examples/spring-boot/run.sh"),
+    "systemd-service": ("all", "system-tests/service.sh"),
+    "containers": ("all", "sh -c 'deploy/image.sh && system-tests/container/run.sh'"),
+    "dockerfile": (
+        "all",
+        ".ci/in-copy --java-25 sh -c 'system-tests/container/build-dockerfile.sh $JAVA_HOME oci.tar && system-tests/container/run.sh oci.tar'",
+    ),
+    "pods": ("all", "sh -c 'deploy/image.sh && system-tests/pods/run.sh all'"),
+    "pods-upgrade": ("all", "sh -c 'deploy/image.sh && system-tests/pods/upgrade.sh 23a0b86b8'"),
+    "artifacts": ("all", "sh -c 'out=$(mktemp -d) && system-tests/artifacts/check.sh $out && rm -r $out'"),
+    "release": ("all", ".ci/in-copy deploy/release.sh"),
+    "windows": ("all", ".ci/in-copy system-tests/windows/run.sh"),
+    "group-churn": ("all", ".ci/in-copy system-tests/churn.sh 180 SEED"),
+    "crash-seeds": ("all", ".ci/in-copy log-store/simulate.sh 2000 SEED"),
+    "replication-seeds": ("all", ".ci/in-copy broker-node/data/simulate.sh 1000 SEED"),
+    "fuzzing": ("all", ".ci/in-copy log-store/fuzz.sh 1"),
     "kubernetes": ("all", ".ci/in-copy deploy/k8s/test.sh"),
     "kafka-conformance": ("all", ".ci/in-copy mvn -B -ntp -Pkafka-conformance -pl :kq-kafka-conformance -am verify"),
     "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp -Pheavy verify"),
@@ -58,17 +76,25 @@ SCRIPTS = {
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.
 ARCHIVING = ("KafkaPropertiesIT", "KafkaGroupFailoverIT", "RatisQuorumIT")
 
-# Long cluster suites that follow the other slow jobs. Like the short rotation jobs, they are left out near CI's time limit.
+# The only slow jobs that are left out near CI's time limit. A job that guards stored data or access must not be here.
 DEFERRED = (
-    "DedicatedControllersIT",
-    "InspectIT",
-    "JobOrderAndTimeIT",
-    "MovedVotersIT",
-    "ReplaceAllDisksIT",
-    "ReplicaReadsIT",
-    "RolledBackVoterIT",
-    "SchemaClusterIT",
-    "VolumeRollbackIT",
+    # They show that the simulations, which always run, find planted bugs.
+    "DataPlaneSimulationTest",
+    "ExactlyOnceSimulationTest",
+    "InvariantMutationIT",
+    "ReplicationCanaryTest",
+    # Clients and scale.
+    "GroupsIT",
+    "HalfOpenChannelIT",
+    "ParkedRecordsTest",
+    "kafka-clients",
+    # Diagnostics and documentation.
+    "DiskSettingsIT",
+    "DoctorCommandTest",
+    "DocumentsIT-slow",
+    "ProbeIT",
+    "ScaleTableIT",
+    "StalledReplicationIT",
 )
 
 # The JVMs of a job. Unless listed, a script or a class of system-tests counts as a test and three nodes, any other as one.
@@ -90,17 +116,23 @@ PROCESSES = {
     "TruthDuringFaultsIT": WHOLE_MACHINE,
     "planted-bug": WHOLE_MACHINE,
     "restore-drill": WHOLE_MACHINE,
+    # They build, and the first three write the same image.
+    "containers": WHOLE_MACHINE,
+    "pods": WHOLE_MACHINE,
+    "pods-upgrade": WHOLE_MACHINE,
+    "artifacts": WHOLE_MACHINE,
 }
 # The fault run judges recovery times, and a build uses all cores.
 WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", "system-tests/release/faults-after-upgrade.sh", ".ci/in-copy")
 
 # Outside the default build. system-tests/README.md has their commands.
 SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-tests/kafka-conformance")
-# A search for failing seeds, a measurement, and a suite that needs Wine.
-MANUAL_CLASSES = ("FreshSeeds", "TierHeapScenario", "WindowsSuite")
+# A measurement.
+MANUAL_CLASSES = ("TierHeapScenario",)
 
 TEST_METHOD = re.compile(r"^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|FuzzTest)\b", re.MULTILINE)
-FAILED_TEST = re.compile(r"^ +<(failure|error)[ />]", re.MULTILINE)
+JOB_TAG = re.compile(r'^( *)@Tag\("(?:slow|rotation)"\)', re.MULTILINE)
+HEAVY_METHOD = re.compile(r'^ +@Tag\("heavy"\).*?\s(?:void|\w+<\w+>) (\w+)\(', re.MULTILINE | re.DOTALL)
 
 
 @dataclass(frozen=True)
@@ -113,6 +145,17 @@ class TestClass:
     def tags(self) -> set[str]:
         """Those of the class and of its methods."""
         return set(re.findall(r'@Tag\("([^"]*)"\)', self.source))
+
+    @property
+    def heavy_methods(self) -> set[str]:
+        return set(HEAVY_METHOD.findall(self.source))
+
+    @property
+    def runs_in_maven(self) -> bool:
+        """Whether CI's `mvn verify` runs any of its methods."""
+        indents = JOB_TAG.findall(self.source)
+        is_selected = self.name.endswith("Test") or not self.tags.isdisjoint(MAVEN_TAGS)
+        return is_selected and "" not in indents and len(TEST_METHOD.findall(self.source)) > len(indents)
 
     def is_annotated(self, prefix: str) -> bool:
         return f"\n@{prefix}" in self.source
@@ -141,7 +184,7 @@ def find_classes(root: Path) -> list[TestClass]:
 
 def script_words(root: Path) -> set[str]:
     """The words of the jobs' commands and shell scripts, which include the classes that they run."""
-    words = {word for _, command in SCRIPTS.values() for word in command.split()}
+    words = {word for _, command in SCRIPTS.values() for word in re.findall(r"[\w./-]+", command)}
     scripts = [(root / word).read_text(encoding="utf-8") for word in words if word.endswith(".sh")]
     return words | set(re.findall(r"\w+", "\n".join(scripts)))
 
@@ -161,23 +204,6 @@ def unassigned(classes: list[TestClass], built_modules: list[str], named_by_scri
     return problems
 
 
-def missed_by_maven(root: Path, classes: list[TestClass]) -> list[str]:
-    """The classes of `mvn verify` for which it has left no report."""
-    return [
-        test.name
-        for test in classes
-        if "smoke" in test.tags or (test.name.endswith("Test") and not test.tags)
-        if TEST_METHOD.search(test.source)
-        if not any((root / test.module).glob(f"target/*-reports/TEST-*.{test.name}[.$]*"))
-    ]
-
-
-def failed_in_maven(root: Path, built_modules: list[str]) -> list[str]:
-    """The reports of `mvn verify` that have a failed test."""
-    reports = (report for module in built_modules for report in (root / module).glob("target/*-reports/TEST-*.xml"))
-    return sorted(report.stem for report in reports if FAILED_TEST.search(report.read_text(errors="replace")))
-
-
 def batches(classes: list[TestClass]) -> dict[str, list[TestClass]]:
     """The untagged integration tests by job name. Those of a batch share a JVM."""
     untagged = [test for test in classes if test.name.endswith("IT") and not test.is_annotated("Tag(")]
@@ -190,7 +216,7 @@ def batches(classes: list[TestClass]) -> dict[str, list[TestClass]]:
     return found
 
 
-def find_jobs(classes: list[TestClass], durations: dict[str, int]) -> list[Job]:
+def find_jobs(classes: list[TestClass], durations: dict[str, int], seed: int) -> list[Job]:
     jobs = []
 
     def add(name: str, tag: str, command: list[str], starts_nodes: bool) -> None:
@@ -200,7 +226,7 @@ def find_jobs(classes: list[TestClass], durations: dict[str, int]) -> list[Job]:
         jobs.append(Job(name, tag, tuple(command), durations.get(name, SHORT_SECONDS), processes))
 
     for name, (tag, command) in SCRIPTS.items():
-        add(name, tag, command.split(), starts_nodes=True)
+        add(name, tag, shlex.split(command.replace("SEED", str(seed))), starts_nodes=True)
     for test in classes:
         tags = sorted(test.tags - set(MAVEN_TAGS))
         for tag in tags:

@@ -16,6 +16,7 @@ import time
 from pathlib import Path
 
 import catalog
+import maven_reports
 import record
 import schedule
 from record import Result
@@ -39,6 +40,11 @@ def record_file() -> Path | None:
         return None
     cache = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
     return cache / "kq" / "ci" / f"{git('rev-parse', 'HEAD')}.jsonl"
+
+
+def commit_seed() -> int:
+    """The same for every run of a commit. It is 1 outside a checkout."""
+    return int((git("rev-parse", "HEAD") or "1")[:8], 16)
 
 
 def machine_workers() -> int:
@@ -99,12 +105,12 @@ def select(jobs: list[Job], options: argparse.Namespace) -> tuple[list[Job], lis
 
 
 def report(results: list[Result], left_out: list[Job]) -> str:
-    """The failures, the jobs that were left out, and a last line with the counts."""
+    """The failures, the jobs that were left out, and a last line with the counts. A job that is left out counts as skipped."""
     failures = "".join(f"FAIL {one.name}\n{one.excerpt}\n" for one in results if one.failed)
     omissions = "".join(f"left out for lack of time: {job.name}\n" for job in left_out)
     passed = sum(one.passed for one in results)
     failed = sum(one.failed for one in results)
-    skipped = sum(one.skipped for one in results)
+    skipped = sum(one.skipped for one in results) + len(left_out)
     return f"{failures}{omissions}{passed} passed, {failed} failed, {skipped} skipped\n"
 
 
@@ -132,10 +138,8 @@ def run(jobs: list[Job], options: argparse.Namespace) -> int:
         print(f"{'FAIL' if result.failed else 'ok  '} {result.seconds:4d} s  {result.name}{remark}", flush=True)
 
     run_jobs([job for job in required if job.name not in earlier], workers, ROOT, LOGS, on_result)
-    left_out = []
-    for rotates, limit in (False, schedule.SHORT_DEADLINE_SECONDS), (True, schedule.ROTATION_DEADLINE_SECONDS):
-        due = [job for job in rotating if job.rotates == rotates]
-        left_out += run_jobs(due, workers, ROOT, LOGS, on_result, began + limit - time.monotonic())
+    # In one queue, so that the short jobs run beside a long one instead of before it.
+    left_out = run_jobs(rotating, workers, ROOT, LOGS, on_result, began)
     write_durations(jobs, results)
     if options.results:
         options.results.write_text(report(results, left_out))
@@ -156,7 +160,8 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     choice.add_argument("--all", action="store_true", help="run every job that has no result for this commit yet")
     choice.add_argument("--share", type=int, metavar="N", help="run this share of the rotation, or none with 0")
     choice.add_argument("--only", nargs="+", metavar="JOB", help="run these jobs")
-    choice.add_argument("--check-reports", action="store_true", help="check that mvn verify has run all its classes")
+    choice.add_argument("--check-reports", action="store_true", help="check that mvn verify has run all its tests")
+    choice.add_argument("--slow-tests", action="store_true", help="list the untagged unit test classes over 2 s")
     choice.add_argument("--print-workers", action="store_true", help="print how many jobs this machine runs at a time")
     parser.add_argument("--list", action="store_true", help="print the selected jobs and run nothing")
     parser.add_argument("--elapsed", type=int, default=0, metavar="SECONDS", help="how long CI has been running")
@@ -170,16 +175,21 @@ def main() -> int:
         print(machine_workers())
         return 0
     classes = catalog.find_classes(ROOT)
+    if options.slow_tests:
+        print("\n".join(maven_reports.slow_untagged(ROOT, classes)))
+        return 0
     problems = catalog.unassigned(classes, catalog.modules(ROOT), catalog.script_words(ROOT))
     if options.check_reports:
-        missed = [f"mvn verify has not run {name}" for name in catalog.missed_by_maven(ROOT, classes)]
-        record_maven(catalog.failed_in_maven(ROOT, catalog.modules(ROOT)) + missed)
+        missed = [f"mvn verify has not run {name}" for name in maven_reports.missed(ROOT, classes)]
+        record_maven(maven_reports.failed(ROOT, catalog.modules(ROOT)) + missed)
         problems += missed
     if problems:
         sys.exit("".join(f"error: {problem}\n" for problem in problems) + "  next: see system-tests/README.md")
     if options.check_reports:
         return 0
-    jobs = catalog.find_jobs(classes, read_durations())
+    seed = commit_seed()
+    print(f"seed from the commit's hash: {seed}", flush=True)
+    jobs = catalog.find_jobs(classes, read_durations(), seed)
     if options.list:
         print_plan(*select(jobs, options), machine_workers())
         return 0

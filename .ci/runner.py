@@ -11,7 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from record import Result
-from schedule import Job, ending_within, next_job
+from schedule import Job, ending_in_time, next_job
 
 TIMEOUT_SECONDS_MIN = 1200
 POLL_SECONDS = 0.1
@@ -76,16 +76,15 @@ class RunningJob:
 
 
 def run_jobs(
-    jobs: list[Job], workers: int, root: Path, logs: Path, on_result: Callable[[Result], None], seconds: float = math.inf
+    jobs: list[Job], workers: int, root: Path, logs: Path, on_result: Callable[[Result], None], began: float = math.inf
 ) -> list[Job]:
-    """Starts only jobs that are expected to end within so many seconds from now, and returns the others."""
+    """Given the monotonic time at which CI began, starts only jobs that should meet their deadlines, and returns the others."""
     logs.mkdir(parents=True, exist_ok=True)
-    deadline = time.monotonic() + seconds
     waiting = list(jobs)
     running: dict[Job, RunningJob] = {}
     try:
         while True:
-            while job := next_job(ending_within(waiting, deadline - time.monotonic()), list(running), workers):
+            while job := next_job(ending_in_time(waiting, time.monotonic() - began), list(running), workers):
                 waiting.remove(job)
                 running[job] = RunningJob(job, root, logs)
             if not running:

@@ -30,6 +30,11 @@ class Job:
     def rotates(self) -> bool:
         return self.tag == "rotation" and self.expected_seconds > SHORT_SECONDS
 
+    @property
+    def deadline_seconds(self) -> int:
+        """From the start of CI. It applies only to a job that may be left out."""
+        return ROTATION_DEADLINE_SECONDS if self.rotates else SHORT_DEADLINE_SECONDS
+
 
 def worker_count(cores: int, memory_bytes: int) -> int:
     return max(1, min(cores, memory_bytes // BYTES_PER_WORKER, WORKERS_MAX))
@@ -63,8 +68,8 @@ def next_job(waiting: list[Job], running: list[Job], workers: int) -> Job | None
     return min(fitting, key=priority) if fitting else None
 
 
-def ending_within(jobs: list[Job], seconds: float) -> list[Job]:
-    return [job for job in jobs if job.expected_seconds <= seconds]
+def ending_in_time(jobs: list[Job], elapsed_seconds: float) -> list[Job]:
+    return [job for job in jobs if elapsed_seconds + job.expected_seconds <= job.deadline_seconds]
 
 
 def estimate_seconds(jobs: list[Job], workers: int) -> int:

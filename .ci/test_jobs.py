@@ -1,6 +1,7 @@
 """Tests the selection, scheduling and recording of jobs, with fake jobs and a fake source tree."""
 
 import os
+import re
 import tempfile
 import unittest
 from pathlib import Path
@@ -8,6 +9,7 @@ from unittest.mock import patch
 
 import catalog
 import jobs
+import maven_reports
 import record
 import runner
 import schedule
@@ -50,11 +52,12 @@ class RunTest(unittest.TestCase):
 
     def test_a_late_run_leaves_out_only_rotation_jobs(self) -> None:
         queue = [fake("slow"), fake("short", "rotation", 40), fake("long", "rotation", 41), fake("release", "all")]
-        self.assertEqual(self.run_jobs(queue), (0, ["slow", "short", "long"]))
+        self.assertEqual(self.run_jobs(queue), (0, ["slow", "long", "short"]))
         self.assertEqual(self.run_jobs(queue, "--elapsed", "3600"), (0, ["slow", "short"]))
         self.assertEqual(self.run_jobs(queue, "--elapsed", "4800"), (0, ["slow"]))
         for name in "short", "long":
             self.assertIn(f"left out for lack of time: {name}\n", (self.root / "results").read_text())
+        self.assertIn("1 passed, 0 failed, 2 skipped\n", (self.root / "results").read_text())
         self.assertEqual(self.run_jobs(queue, "--all", "--elapsed", "3600"), (0, ["release"]))
 
     def test_a_deferred_job_runs_last_unless_the_limit_is_near(self) -> None:
@@ -64,14 +67,25 @@ class RunTest(unittest.TestCase):
         self.assertEqual(self.run_jobs(queue, "--elapsed", "4700"), (0, ["slow"]))
         self.assertIn(f"left out for lack of time: {deferred}\n", (self.root / "results").read_text())
 
+    def test_short_jobs_run_beside_a_long_one(self) -> None:
+        waits = "until grep -q short started; do sleep 0.05; done"
+        queue = [fake("long", "rotation", 41, then=waits), fake("short", "rotation", then=waits.replace("short", "long"))]
+        with patch.dict(os.environ, CI_WORKERS="2"):
+            self.assertEqual(self.run_jobs(queue)[0], 0)
+
+    def test_the_commit_chooses_the_seed_of_one_fault_run(self) -> None:
+        self.git["rev-parse"] = "000000ff" + "e" * 32
+        found = catalog.find_jobs([], {}, jobs.commit_seed())
+        self.assertEqual([job.name for job in found if "--seed=255" in job.command], ["secured-faults"])
+
     def test_a_failure_of_maven_fails_all(self) -> None:
         reports = self.root / "module" / "target" / "surefire-reports"
         reports.mkdir(parents=True)
         (reports / "TEST-Good.xml").write_text('<testsuite>\n  <testcase name="a"/>\n</testsuite>')
-        jobs.record_maven(catalog.failed_in_maven(self.root, ["module"]))
+        jobs.record_maven(maven_reports.failed(self.root, ["module"]))
         self.assertEqual(self.run_jobs([fake("a")], "--all"), (0, ["a"]))
         (reports / "TEST-Bad.xml").write_text('<testsuite>\n  <testcase name="a">\n    <failure/>\n  </testcase>\n</testsuite>')
-        jobs.record_maven(catalog.failed_in_maven(self.root, ["module"]))
+        jobs.record_maven(maven_reports.failed(self.root, ["module"]))
         self.assertEqual(self.run_jobs([fake("a")], "--all"), (1, []))
         self.assertIn("FAIL mvn-verify\nTEST-Bad\n", (self.root / "results").read_text())
 
@@ -134,17 +148,19 @@ class CatalogTest(unittest.TestCase):
         self.add("SmokeIT", on_class='@Tag("smoke")')
         self.add("SlowIT", on_class='@Tag("slow")')
         self.add("MixedIT", on_method='@Tag("slow")')
+        self.add("HeavyIT", on_class='@Tag("heavy")')
+        self.add("CostlyTest", on_method='@Tag("heavy")')
 
     def write(self, path: str, text: str) -> None:
         (self.root / path).parent.mkdir(parents=True, exist_ok=True)
         (self.root / path).write_text(text)
 
     def add(self, name: str, on_class: str = "", on_method: str = "", module: str = "a/b") -> None:
-        source = f"package p;\n{on_class}\nclass {name} {{\n    @Test {on_method} void test() {{}}\n}}"
+        source = f"package p;\n{on_class}\nclass {name} {{\n    @Test\n    {on_method}\n    void test() {{}}\n}}"
         self.write(f"{module}/src/test/java/p/{name}.java", source)
 
     def test_jobs_run_what_maven_leaves_out(self) -> None:
-        found = catalog.find_jobs(catalog.find_classes(self.root), {})
+        found = catalog.find_jobs(catalog.find_classes(self.root), {}, 1)
         self.assertEqual(
             {job.name: " ".join(job.command[2:]) for job in found if job.name not in catalog.SCRIPTS},
             {
@@ -162,6 +178,52 @@ class CatalogTest(unittest.TestCase):
         problems = catalog.unassigned(catalog.find_classes(self.root), catalog.modules(self.root), {"ScriptedScenario"})
         self.assertCountEqual([line.split()[0] for line in problems], ["UnlistedTest", "MisnamedTests", "MistaggedIT"])
 
-    def test_finds_classes_that_maven_did_not_run(self) -> None:
-        self.write("a/b/target/surefire-reports/TEST-p.UnitTest.xml", "")
-        self.assertEqual(catalog.missed_by_maven(self.root, catalog.find_classes(self.root)), ["SmokeIT"])
+    def report(self, name: str, method: str = "test", seconds: float = 0, quick: str = "false") -> None:
+        properties = f'<properties><property name="kq.quick" value="{quick}"/></properties>'
+        suite = f'<testsuite>{properties}<testcase name="{method}(int)[1]" time="{seconds}"/></testsuite>'
+        self.write(f"a/b/target/surefire-reports/TEST-p.{name}.xml", suite)
+
+    def test_finds_what_maven_did_not_run(self) -> None:
+        classes = catalog.find_classes(self.root)
+        self.report("UnitTest", quick="true")
+        self.report("CostlyTest", method="other")
+        self.assertEqual(
+            maven_reports.missed(self.root, classes), ["CostlyTest#test", "HeavyIT", "SmokeIT", "all seeds of UnitTest"]
+        )
+        for name in "CostlyTest", "HeavyIT", "SmokeIT", "UnitTest":
+            self.report(name)
+        self.assertEqual(maven_reports.missed(self.root, classes), [])
+
+    def test_lists_slow_unit_tests_without_a_tag(self) -> None:
+        self.add("QuickTest")
+        for name, seconds in ("UnitTest", 2.5), ("QuickTest", 1.9), ("CostlyTest", 9), ("SmokeIT", 9):
+            self.report(name, seconds=seconds)
+        self.assertEqual(maven_reports.slow_untagged(self.root, catalog.find_classes(self.root)), ["   2.5 s  UnitTest"])
+
+
+class CheckoutTest(unittest.TestCase):
+    """Names in this checkout, which a renamed test would leave without effect."""
+
+    classes = catalog.find_classes(jobs.ROOT)
+
+    def test_suites_that_guard_data_are_never_left_out(self) -> None:
+        found = catalog.find_jobs(self.classes, jobs.read_durations(), 1)
+        required, _ = jobs.select(found, jobs.parse(["--share", "0"]))
+        suites = "DedicatedControllers Inspect JobOrderAndTime MovedVoters ReplaceAllDisks ReplicaReads RolledBackVoter"
+        suites += " SchemaCluster VolumeRollback"
+        self.assertEqual({f"{name}IT" for name in suites.split()} - {job.name for job in required}, set())
+        self.assertEqual(set(catalog.DEFERRED) - {job.name for job in found}, set())
+
+    def assert_exist(self, tests: list[str]) -> None:
+        self.assertTrue(tests)
+        for name, method in (test.split("#") for test in tests):
+            self.assertTrue(any(one.name == name and f" {method}(" in one.source for one in self.classes), f"{name}#{method}")
+
+    def test_scripts_select_tests_that_exist(self) -> None:
+        for script in "log-store/simulate.sh", "broker-node/data/simulate.sh":
+            self.assert_exist(re.findall(r"\w+Test#\w+", (jobs.ROOT / script).read_text()))
+
+    def test_each_reason_to_switch_off_fair_delivery_names_a_test_at_the_default(self) -> None:
+        file = jobs.ROOT / "system-tests/kafka-conformance/src/test/resources/without-fair-delivery.txt"
+        for reason in file.read_text().split("\n\n")[1:]:
+            self.assert_exist(re.findall(r"^# At the default: (\S+)$", reason, re.MULTILINE))

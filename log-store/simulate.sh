@@ -5,6 +5,6 @@
 # A failure prints its seed; that history again: mvn ... -Dtest.jvm.options="-Dkq.crash.seed=N -Dkq.crash.trace=true"
 set -eu
 cd "$(dirname "$0")/.."
-exec mvn -q -B -ntp -Dfast -pl log-store -am -Dtest='CrashSimulationTest#whatWasPromised*' \
+exec mvn -q -B -ntp -Dfast -pl log-store -am -Dtest='CrashSimulationTest#durableRecordsSurviveAndNoOthersAppear' \
     -Dsurefire.failIfNoSpecifiedTests=false \
     -Dtest.jvm.options="-Dkq.crash.seeds=${1:-100000} -Dkq.crash.first=${2:-1} -Djava.io.tmpdir=${TMPDIR:-/tmp}" test
