@@ -11,6 +11,7 @@ import io.kq.client.KqConsumer.Position;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
+import io.kq.system.hostile.KafkaSocket;
 import io.kq.system.reads.RackCluster.Reader;
 import io.kq.v1.FetchData;
 import io.kq.v1.IsolationLevel;
@@ -26,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -115,6 +118,29 @@ class ReplicaReadsIT {
                                 .getError()
                                 .getMessage())
                 .contains("the maximum is 255");
+    }
+
+    /** Kafka does, and @platformatic/kafka relies on it when only some of its leaders move. */
+    @Test
+    @Order(1)
+    void aFollowerServesKafkaFetchesWithoutARackFromVersionEleven() {
+        cluster.createTopic("strayed", 1, Map.of());
+        awaitHighWatermark(1, "strayed", 0, 0);
+
+        try (KafkaSocket follower = new KafkaSocket(cluster.nodes.node(1).address())) {
+            assertThat(follower.call(fetch("strayed", 0, 11))).containsOnlyKeys(Errors.NONE);
+            assertThat(follower.call(fetch("strayed", 0, 10)))
+                    .containsKey(Errors.NOT_LEADER_OR_FOLLOWER);
+            assertThat(follower.call(fetch("strayed", 1, 11)))
+                    .containsKey(Errors.NOT_LEADER_OR_FOLLOWER);
+        }
+    }
+
+    private static KafkaSocket.Frame fetch(String topic, long offset, int version) {
+        var partition = new FetchRequestData.FetchPartition().setFetchOffset(offset);
+        var wanted =
+                new FetchRequestData.FetchTopic().setTopic(topic).setPartitions(List.of(partition));
+        return KafkaSocket.Frame.of(new FetchRequestData().setTopics(List.of(wanted)), version);
     }
 
     @Test

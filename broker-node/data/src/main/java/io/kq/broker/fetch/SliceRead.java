@@ -8,6 +8,7 @@ import io.kq.log.slice.EmptySlice;
 import io.kq.log.slice.LogSlice;
 import io.kq.log.slice.PendingSlice;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.record.RecordBatchHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,25 @@ public record SliceRead(
     /** A read that has only an error. */
     public static SliceRead failed(RejectedException failure) {
         return new SliceRead(new EmptySlice(-1), UNKNOWN, null, failure);
+    }
+
+    /** Whether it has nothing but the empty batch that ends a compacted log. */
+    public boolean isEmptyBatch() {
+        return isEmptyBatch(slice);
+    }
+
+    static boolean isEmptyBatch(LogSlice slice) {
+        return slice.sizeBytes() == RecordBatchHeader.SIZE_BYTES;
+    }
+
+    /** Closes the slice, and returns the read of a log that ends at the consumer's offset. */
+    public SliceRead endingAt(long offset) {
+        slice.close();
+        return new SliceRead(
+                new EmptySlice(offset),
+                new Watermarks(offset, offset, marks.logStartOffset(), marks.source()),
+                null,
+                null);
     }
 
     /**

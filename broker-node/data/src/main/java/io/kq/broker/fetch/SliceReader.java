@@ -76,7 +76,8 @@ final class SliceReader {
                 SliceRead read = read(request);
                 reads.add(read);
                 totalBytes += read.slice().sizeBytes();
-                bytesTowardsMin += isEmptyBatch(read.slice()) ? 0 : read.slice().sizeBytes();
+                // A consumer that does not advance past an empty batch would poll without a pause.
+                bytesTowardsMin += read.isEmptyBatch() ? 0 : read.slice().sizeBytes();
                 ready |= read.isFinal(request.isolation());
             }
             if (!ready && bytesTowardsMin < limits.bytesMin()) {
@@ -94,15 +95,6 @@ final class SliceReader {
                 reads.forEach(read -> read.slice().close());
             }
         }
-    }
-
-    /**
-     * The empty batch at the end of a log does not count towards the poll's minimum size. kafka-go
-     * restarts at offset 1 after an early response without records, but treats a late one as a
-     * timeout.
-     */
-    private static boolean isEmptyBatch(LogSlice slice) {
-        return slice.sizeBytes() == RecordBatchHeader.SIZE_BYTES;
     }
 
     private SliceRead read(SliceRequest request) {
@@ -152,7 +144,7 @@ final class SliceReader {
             return null;
         }
         // It may have been loaded after these watermarks were sampled, or before an append.
-        if (slice.nextOffset() > marks.end(request.isolation()) || isEmptyBatch(slice)) {
+        if (slice.nextOffset() > marks.end(request.isolation()) || SliceRead.isEmptyBatch(slice)) {
             slice.close();
             return null;
         }

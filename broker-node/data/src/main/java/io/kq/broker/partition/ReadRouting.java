@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the replica that serves a consumer: the leader, a follower in the consumer's rack (rule 43)
- * or, without a controller, one that has survived (rule 44). Any thread; never blocks.
+ * Finds the replica that serves a consumer: the leader, an in-sync follower (rule 43) or, without a
+ * controller, one that has survived (rule 44). Any thread; never blocks.
  */
 public final class ReadRouting {
 
@@ -107,6 +107,31 @@ public final class ReadRouting {
     }
 
     /**
+     * The route for a Kafka consumer that any replica may serve. Some clients retry a fetch at the
+     * former leader, and fail unless it serves them as a follower. An offset outside the follower's
+     * log is left to the leader, because OFFSET_OUT_OF_RANGE would reset the consumer.
+     *
+     * @throws RejectedException as {@link PartitionRegistry#route}
+     */
+    public ReadRoute routeToAnyReplica(
+            String topicName, int index, @Nullable UUID topicId, ReadOptions options, long offset) {
+        ReadRoute route = route(topicName, index, topicId, options);
+        if (!(route instanceof RemoteLeader leader)) {
+            return route;
+        }
+        TopicImage topic = Routing.topicOf(metadata.image(), topicName, index, topicId);
+        ReadReplica follower = standIn(topic, index, ReadSource.FOLLOWER);
+        if (follower == null || follower.leaderEpoch() != leader.leaderEpoch()) {
+            return route;
+        }
+        return offset < localStart(follower) || follower.lacks(offset) ? route : follower;
+    }
+
+    private static long localStart(ReadReplica replica) {
+        return Math.max(replica.reads().logStartOffset(), replica.reads().localStartOffset());
+    }
+
+    /**
      * Does nothing unless the consumer has a {@link #preferredReplica}.
      *
      * @throws RejectedException NOT_LEADER with the metadata replica_id and replica_address
@@ -134,10 +159,7 @@ public final class ReadRouting {
                 || !rackAware
                 || controllerLost
                 || replica.source() != ReadSource.LEADER
-                || offset
-                        < Math.max(
-                                replica.reads().logStartOffset(),
-                                replica.reads().localStartOffset())
+                || offset < localStart(replica)
                 || offset > replica.reads().highWatermark()) {
             return OptionalInt.empty();
         }

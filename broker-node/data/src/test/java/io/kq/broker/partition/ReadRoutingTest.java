@@ -248,6 +248,21 @@ class ReadRoutingTest {
         assertThat(route(NEAR)).isInstanceOf(RemoteLeader.class);
     }
 
+    @Test
+    void aFollowerServesAConsumerOfAnyRackThatItNeedNotReset() {
+        assertThat(routing.routeToAnyReplica("t", 0, null, ANYWHERE, 10)).isSameAs(route(NEAR));
+        assertThat(routing.routeToAnyReplica("t", 0, null, ANYWHERE, 11))
+                .isInstanceOf(RemoteLeader.class);
+        store.log(leader.follower().id()).removeBefore(5);
+        assertThat(routing.routeToAnyReplica("t", 0, null, ANYWHERE, 4))
+                .isInstanceOf(RemoteLeader.class);
+
+        metadata.isr("t", 0, List.of(2, 3));
+        settle();
+        assertThat(routing.routeToAnyReplica("t", 0, null, ANYWHERE, 5))
+                .isInstanceOf(RemoteLeader.class);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"isr", "leader", "controller", "epoch", "replica"})
     void consumersLeaveAFollowerThatLoses(String what) {

@@ -6,13 +6,15 @@ import io.kq.metadata.image.BrokerImage;
 /**
  * The consumer of a {@link SliceFetch}.
  *
- * @param rack empty: it reads from leaders only
+ * @param rack empty: leaders do not send it to followers
  * @param listener the client listener on which it reaches the brokers
+ * @param acceptsFollower whether a follower serves it, whatever its rack
  */
-public record SliceConsumer(Isolation isolation, String rack, String listener) {
+public record SliceConsumer(
+        Isolation isolation, String rack, String listener, boolean acceptsFollower) {
 
-    /** A consumer without a rack. */
+    /** A consumer that only leaders serve. */
     public static SliceConsumer ofLeaders(Isolation isolation) {
-        return new SliceConsumer(isolation, "", BrokerImage.CLIENT_LISTENER);
+        return new SliceConsumer(isolation, "", BrokerImage.CLIENT_LISTENER, false);
     }
 }

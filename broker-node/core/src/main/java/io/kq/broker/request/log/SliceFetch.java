@@ -8,6 +8,7 @@ import io.kq.broker.fetch.SliceRequest;
 import io.kq.broker.partition.ReadOptions;
 import io.kq.broker.partition.ReadReplica;
 import io.kq.broker.partition.ReadRoute;
+import io.kq.broker.partition.ReadRouting;
 import io.kq.broker.partition.RemoteLeader;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -62,16 +63,28 @@ public final class SliceFetch {
         this.context = context;
         this.aclVersion = context.aclVersion();
         PartitionRouter router = new PartitionRouter(resources, context, Operation.FETCH);
-        ReadOptions options = new ReadOptions(consumer.rack(), true, false);
         for (FetchPartition wanted : partitions) {
             try {
-                earlyResults.add(
-                        add(router.routeRead(wanted.partition(), options), wanted, consumer));
+                earlyResults.add(add(route(router, wanted, consumer), wanted, consumer));
             } catch (RejectedException rejection) {
                 earlyResults.add(SliceRead.failed(rejection));
             }
         }
         this.poll = resources.reads().pollSlices(routed, effectiveLimits(limits), loop, ahead);
+    }
+
+    private ReadRoute route(PartitionRouter router, FetchPartition wanted, SliceConsumer consumer) {
+        ReadOptions options = new ReadOptions(consumer.rack(), true, false);
+        PartitionRef ref = wanted.partition();
+        if (!consumer.acceptsFollower()) {
+            return router.routeRead(ref, options);
+        }
+        ReadRouting routing = resources.registry().readRouting();
+        return router.routeRead(
+                ref,
+                topic ->
+                        routing.routeToAnyReplica(
+                                topic, ref.partition(), ref.topicId(), options, wanted.offset()));
     }
 
     /** Adds a partition to the poll and returns null, or returns its redirect to a follower. */

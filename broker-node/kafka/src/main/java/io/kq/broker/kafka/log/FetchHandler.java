@@ -33,11 +33,10 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
 
     private static final int WAIT_MILLIS_MAX = 300_000;
 
-    /**
-     * kafka-go rounds its wait down to whole milliseconds. An empty batch must reach it after its
-     * own deadline, or it starts again at offset 1.
-     */
-    private static final int WAIT_MARGIN_MILLIS = 2;
+    /** From this version on, Kafka serves a fetch at any replica (KIP-392). */
+    private static final int FOLLOWER_VERSION_MIN = 11;
+
+    private static final int KAFKA_GO_VERSION = 10;
 
     private final LogOperations operations;
     private final StoreBudget sessions;
@@ -74,7 +73,10 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
                         request.context(),
                         partitions,
                         new SliceConsumer(
-                                isolation, request.body().rackId(), connection.listenerName()),
+                                isolation,
+                                request.body().rackId(),
+                                connection.listenerName(),
+                                request.version() >= FOLLOWER_VERSION_MIN),
                         limits,
                         connection.eventLoop(),
                         ahead);
@@ -91,13 +93,20 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
         int bytesMax = Math.max(0, Math.min(request.maxBytes(), RESPONSE_BYTES_MAX));
         // Older versions get converted records with new CRCs, which would hide damage.
         boolean sentAsStored = version >= FetchRequestData.LOWEST_SUPPORTED_VERSION;
-        int waitMillis = request.maxWaitMs();
-        long marginMillis = waitMillis > 0 ? WAIT_MARGIN_MILLIS : 0;
         return new PollLimits(
                 Math.min(request.minBytes(), bytesMax),
                 bytesMax,
-                Duration.ofMillis(Math.min(waitMillis + marginMillis, WAIT_MILLIS_MAX)),
+                Duration.ofMillis(Math.min(request.maxWaitMs(), WAIT_MILLIS_MAX)),
                 sentAsStored && connection.tlsSession().isEmpty());
+    }
+
+    /**
+     * kafka-go starts again at offset 1 after a response that has only an empty batch. Clients that
+     * need that batch, so that their position reaches the log's end, use a session or another
+     * version.
+     */
+    private static boolean mayBeKafkaGo(KafkaRequest<FetchRequestData> request) {
+        return request.version() == KAFKA_GO_VERSION && request.body().sessionEpoch() < 0;
     }
 
     private Reply reply(
@@ -114,6 +123,9 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
         for (int i = 0; i < partitions.size(); i++) {
             PartitionRef partition = partitions.get(i).partition();
             SliceRead read = result.reads().get(i);
+            if (read.isEmptyBatch() && mayBeKafkaGo(request)) {
+                read = read.endingAt(partitions.get(i).offset());
+            }
             if (plan.partitions().report(partition, read) || !plan.incremental()) {
                 response.add(partition, read);
             } else {

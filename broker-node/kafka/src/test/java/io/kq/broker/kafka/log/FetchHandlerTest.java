@@ -363,6 +363,24 @@ class FetchHandlerTest {
         assertThat(batches(await(reply).get(0))).isEqualTo("3:1");
     }
 
+    /** The high watermark that kafka-go needs to take the response for a timeout. */
+    @ParameterizedTest
+    @CsvSource({"10, -1, '', 1", "10, 0, 2:0, 3", "11, -1, 2:0, 3", "4, -1, 2:0, 3"})
+    void kafkaGoGetsNoEmptyBatchAtTheEndOfALog(
+            int version, int sessionEpoch, String expected, long highWatermark) {
+        FetchRequestData request = compacted("ree").fetch(1).setSessionEpoch(sessionEpoch);
+
+        PartitionData result =
+                partitions(
+                                node.connect(ApiKeys.FETCH)
+                                        .call(request, version, FetchResponseData.class))
+                        .get(0);
+
+        assertThat(batches(result)).isEqualTo(expected);
+        assertThat(result.highWatermark()).isEqualTo(highWatermark);
+        assertThat(result.lastStableOffset()).isEqualTo(highWatermark);
+    }
+
     @Test
     void zstdTopicNeedsVersionTen() {
         Requests topic = node.topic(1, "compression.type", "zstd");
