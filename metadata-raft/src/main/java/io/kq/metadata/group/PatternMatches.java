@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which topics the patterns of a node's groups match (ADR 108). A decision may do a bounded amount
@@ -35,7 +36,9 @@ public final class PatternMatches {
     private static final long BYTES_MAX = 4 << 20;
 
     /** More than one group needs at once, so that it never evicts its own results. */
-    private static final int PATTERNS_KEPT_MIN = 512;
+    private static final int PATTERNS_KEPT_MIN = 160;
+
+    private static final int QUOTED_CHARS_MAX = 200;
 
     /** By pattern, the least recently used first. */
     private final Map<String, PatternScan> scans = new LinkedHashMap<>(16, 0.75f, true);
@@ -44,6 +47,10 @@ public final class PatternMatches {
     private final Map<PatternScan, Long> awaited = new LinkedHashMap<>();
 
     private TopicNames names = TopicNames.of(List.of());
+
+    /** The only scan that may hold its compiled pattern. */
+    private @Nullable PatternScan latest;
+
     private long heapBytes;
     private long sliceCount;
     private boolean scheduled;
@@ -70,7 +77,7 @@ public final class PatternMatches {
                 throw new RejectedException(
                         ErrorCode.NOT_READY,
                         "The coordinator is still matching the topic pattern '"
-                                + pattern
+                                + pattern.substring(0, Math.min(pattern.length(), QUOTED_CHARS_MAX))
                                 + "' against the cluster's topics. Try again.");
             }
             return scan.matches();
@@ -98,6 +105,10 @@ public final class PatternMatches {
     }
 
     private long advance(PatternScan scan, long stepsMax) {
+        if (latest != null && latest != scan) {
+            latest.suspend();
+        }
+        latest = scan;
         long bytesBefore = scan.heapBytes();
         long steps = scan.advance(names, stepsMax);
         heapBytes += scan.heapBytes() - bytesBefore;

@@ -3,6 +3,7 @@ package io.kq.metadata.group;
 import com.google.re2j.Pattern;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** One pattern's progress through the {@link TopicNames}, and its matches so far. Single thread. */
 final class PatternScan {
@@ -19,6 +20,9 @@ final class PatternScan {
 
     private int[] wordIndexes = {};
     private int wordCount;
+
+    /** Kept only between the steps of one scan: it can be a hundred times the size of its text. */
+    private @Nullable Pattern compiled;
 
     private int scanned;
     private int programSize;
@@ -43,10 +47,9 @@ final class PatternScan {
      * @return the steps spent
      */
     long advance(TopicNames names, long stepsMax) {
-        // Not kept: a compiled pattern can be a hundred times the size of its text.
-        Pattern pattern = Pattern.compile(expression);
+        Pattern pattern = compiled == null ? PatternSyntax.compile(expression) : compiled;
         programSize = pattern.programSize();
-        long steps = (long) COMPILE_STEPS * programSize;
+        long steps = compiled == null ? (long) COMPILE_STEPS * programSize : 0;
         do {
             String name = names.inOrder().get(scanned);
             if (pattern.matches(name)) {
@@ -55,7 +58,13 @@ final class PatternScan {
             scanned++;
             steps += (name.length() + 1L) * programSize;
         } while (steps < stepsMax && !isComplete(names));
+        compiled = isComplete(names) ? null : pattern;
         return steps;
+    }
+
+    /** Frees the compiled pattern. The next {@link #advance} compiles it again. */
+    void suspend() {
+        compiled = null;
     }
 
     private void add(int position) {

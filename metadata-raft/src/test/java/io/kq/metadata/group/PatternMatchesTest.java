@@ -11,6 +11,8 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class PatternMatchesTest {
@@ -49,6 +51,23 @@ class PatternMatchesTest {
             assertThat(subscribed(topics, pattern)).as("step %d", step).isEqualTo(expected);
             assertThat(topics.names().size()).isLessThan(1_200);
         }
+    }
+
+    @Test
+    void aLongPatternIsCompiledOnceForAScan() {
+        String joined =
+                IntStream.range(0, 1000)
+                        .mapToObj(i -> "(^shop_" + i + "_table.*)")
+                        .collect(Collectors.joining("|"));
+        TopicNames names = TopicNames.of(List.of("a", "b", "shop_999_table"));
+        PatternScan scan = new PatternScan(joined);
+
+        long first = scan.advance(names, 1);
+        assertThat(scan.advance(names, 1)).isLessThan(first / 10);
+        scan.advance(names, 1);
+
+        assertThat(scan.matches().stream().mapToObj(names.inOrder()::get))
+                .containsExactly("shop_999_table");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.kq.broker.request.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
 import io.kq.metadata.assignor.Assignors;
+import io.kq.metadata.group.PatternSyntax;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.SortedCopy;
@@ -22,6 +22,9 @@ public final class GroupLimits {
     /** The metadata key of the invalid field. */
     public static final String FIELD = "field";
 
+    /** The metadata key of the limit that a pattern exceeds. A syntax error has none. */
+    public static final String MAXIMUM = "maximum";
+
     public static final String GROUP = "group";
     public static final String ASSIGNOR = "assignor";
     public static final String TOPIC_PATTERN = "topic_pattern";
@@ -34,10 +37,6 @@ public final class GroupLimits {
     private static final int MEMBER_ID_CHARS_MAX = 512;
 
     private static final int METADATA_BYTES_MAX = 4096;
-    private static final int PATTERN_CHARS_MAX = 10_000;
-    private static final int REPETITIONS_MAX = 1000;
-    private static final int PATTERN_ELEMENTS_MAX = 4000;
-    private static final int PATTERN_WIDTH_MAX = 300;
     private static final int TOPICS_MAX = 10_000;
 
     private GroupLimits() {}
@@ -136,66 +135,14 @@ public final class GroupLimits {
     }
 
     static String topicPattern(String pattern) {
-        return pattern(TOPIC_PATTERN, pattern).pattern();
+        PatternChecks.require(TOPIC_PATTERN, pattern);
+        return pattern;
     }
 
     /** Compiles a regular expression, and rejects one that is too expensive to compile or match. */
     public static Pattern pattern(String field, String pattern) {
-        if (pattern.length() > PATTERN_CHARS_MAX) {
-            throw invalid(
-                    field,
-                    field
-                            + " is "
-                            + pattern.length()
-                            + " characters long; the maximum is "
-                            + PATTERN_CHARS_MAX);
-        }
-        requireSmallExpansion(field, pattern);
-        try {
-            return Pattern.compile(pattern);
-        } catch (PatternSyntaxException e) {
-            throw invalid(
-                    field, field + " is not a valid regular expression (RE2): " + e.getMessage());
-        }
-    }
-
-    /** Compiling expands counted repetitions, and matching recurses through the result. */
-    private static void requireSmallExpansion(String field, String pattern) {
-        PatternExpansion expansion = PatternExpansion.of(pattern);
-        if (expansion.repetitions() > REPETITIONS_MAX) {
-            throw invalid(
-                    field,
-                    "The nested repetitions in "
-                            + field
-                            + " multiply to "
-                            + expansion.repetitions()
-                            + "; the maximum is "
-                            + REPETITIONS_MAX
-                            + ".");
-        }
-        if (expansion.elements() > PATTERN_ELEMENTS_MAX) {
-            throw invalid(
-                    field,
-                    "With its repetitions written out, "
-                            + field
-                            + " has "
-                            + expansion.elements()
-                            + " elements; the maximum is "
-                            + PATTERN_ELEMENTS_MAX
-                            + ".");
-        }
-        // A coordinator matches the pattern against every topic name on its event loop.
-        if (expansion.cost().width() > PATTERN_WIDTH_MAX) {
-            throw invalid(
-                    field,
-                    "Matching "
-                            + field
-                            + " can take "
-                            + expansion.cost().width()
-                            + " steps for each character of a name; the maximum is "
-                            + PATTERN_WIDTH_MAX
-                            + ". Use fewer repetitions or alternatives.");
-        }
+        PatternChecks.require(field, pattern);
+        return PatternSyntax.compile(pattern);
     }
 
     static int timeout(String field, long millis, int min, int max) {

@@ -2,6 +2,8 @@ package io.kq.broker.request.group;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import io.kq.metadata.group.PatternSyntax;
+import java.nio.CharBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -9,20 +11,22 @@ import java.util.Set;
 
 /**
  * What an RE2 pattern becomes when its counted repetitions are written out. RE2/J writes them out
- * without a limit, and does not expose its parser. Any text has a result, but only that of a valid
- * pattern is meaningful. Pure.
+ * without a limit. Any text has a result, but only that of a valid pattern is meaningful. Pure.
  *
  * @param repetitions the largest product of counts that are nested in each other
  * @param elements characters, classes and operators; about the size of the compiled program
+ * @param depth the elements on the longest path through it; bounds the recursion of a match
  * @param cost of running that program
  */
-record PatternExpansion(long repetitions, long elements, MatchCost cost) {
+record PatternExpansion(long repetitions, long elements, long depth, MatchCost cost) {
 
-    private static final PatternExpansion NOTHING = new PatternExpansion(1, 0, MatchCost.EMPTY);
-    private static final PatternExpansion LITERAL = new PatternExpansion(1, 1, MatchCost.LITERAL);
-    private static final PatternExpansion WILDCARD = new PatternExpansion(1, 1, MatchCost.WILDCARD);
+    private static final PatternExpansion NOTHING = new PatternExpansion(1, 0, 0, MatchCost.EMPTY);
+    private static final PatternExpansion LITERAL =
+            new PatternExpansion(1, 1, 1, MatchCost.LITERAL);
+    private static final PatternExpansion WILDCARD =
+            new PatternExpansion(1, 1, 1, MatchCost.WILDCARD);
     private static final PatternExpansion ASSERTION =
-            new PatternExpansion(1, 1, MatchCost.ASSERTION);
+            new PatternExpansion(1, 1, 1, MatchCost.ASSERTION);
 
     private static final Set<String> ASSERTIONS = Set.of("^", "$", "\\A", "\\z", "\\b", "\\B");
 
@@ -34,38 +38,11 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
 
     /** Stands for a part that is nested more deeply. */
     private static final PatternExpansion TOO_LARGE =
-            new PatternExpansion(1, CAP, MatchCost.WILDCARD);
+            new PatternExpansion(1, CAP, CAP, MatchCost.WILDCARD);
 
     private static final String NUMBER = "(0|[1-9]\\d{0,7})";
     private static final Pattern COUNT =
-            Pattern.compile("\\{" + NUMBER + "(?:(,)" + NUMBER + "?)?\\}");
-
-    /** Not an operand: a repetition after it applies to what precedes it. */
-    private static final Pattern FLAGS = Pattern.compile("\\(\\?[a-zA-Z-]*\\)");
-
-    private static final Pattern OPENING = Pattern.compile("\\((?:\\?[a-zA-Z-]*:|\\?P?<\\w*>)?");
-    private static final String ESCAPE = "\\\\(?:[pPx]\\{[^}]*\\}|[pP].|.)";
-    private static final String CLASS_CHARACTER = "(?:" + ESCAPE + "|[^\\]])";
-
-    /** A named class cannot start or end a range. */
-    private static final String NAMED_CLASS =
-            "\\[:\\^?[a-z]+:\\]|\\\\(?:[pP]\\{[^}]*\\}|[pP].|[dDsSwW])";
-
-    private static final String RANGE_END = "(?:-" + CLASS_CHARACTER + ")?";
-
-    /** A bracket is a literal if it comes first. */
-    private static final String CLASS =
-            "\\[\\^?(?:\\]"
-                    + RANGE_END
-                    + ")?(?:"
-                    + NAMED_CLASS
-                    + "|"
-                    + CLASS_CHARACTER
-                    + RANGE_END
-                    + ")*\\]?";
-
-    private static final Pattern ATOM =
-            Pattern.compile(CLASS + "|" + ESCAPE + "|.", Pattern.DOTALL);
+            Pattern.compile("^\\{" + NUMBER + "(?:(,)" + NUMBER + "?)?\\}");
 
     static PatternExpansion of(String pattern) {
         return new Scanner(pattern).scan();
@@ -75,6 +52,7 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         return new PatternExpansion(
                 Math.max(repetitions, next.repetitions),
                 Math.min(CAP, elements + next.elements),
+                Math.min(CAP, depth + next.depth),
                 cost.then(next.cost));
     }
 
@@ -83,11 +61,13 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         return new PatternExpansion(
                 Math.max(repetitions, other.repetitions),
                 Math.min(CAP, elements + other.elements + 2),
+                Math.min(CAP, Math.max(depth, other.depth) + 2),
                 cost.or(other.cost));
     }
 
     private PatternExpansion grouped() {
-        return new PatternExpansion(repetitions, Math.min(CAP, elements + 2), cost.grouped());
+        return new PatternExpansion(
+                repetitions, Math.min(CAP, elements + 2), Math.min(CAP, depth + 2), cost.grouped());
     }
 
     /** Each optional copy takes an operator too. */
@@ -98,6 +78,7 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         return new PatternExpansion(
                 Math.min(CAP, repetitions * copies),
                 Math.min(CAP, elements * copies + operators),
+                Math.min(CAP, depth * copies + operators),
                 cost.repeated(min, max));
     }
 
@@ -126,7 +107,9 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         /** What precedes each open group within its own group. */
         private final Deque<OpenGroup> enclosing = new ArrayDeque<>();
 
-        private String rest;
+        private final String pattern;
+
+        private int position;
 
         /** The current group without {@link #operand}. */
         private OpenGroup group = OpenGroup.EMPTY;
@@ -135,12 +118,12 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         private PatternExpansion operand = NOTHING;
 
         Scanner(String pattern) {
-            this.rest = pattern;
+            this.pattern = pattern;
         }
 
         PatternExpansion scan() {
-            while (!rest.isEmpty()) {
-                rest = rest.substring(readToken());
+            while (position < pattern.length()) {
+                position += readToken();
             }
             return enclosing.stream()
                     .map(OpenGroup::whole)
@@ -149,10 +132,10 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
 
         /** Returns the token's length. */
         private int readToken() {
-            if (rest.startsWith("\\Q")) {
+            if (pattern.startsWith("\\Q", position)) {
                 return readQuotation();
             }
-            return switch (rest.charAt(0)) {
+            return switch (pattern.charAt(position)) {
                 case '(' -> readOpening();
                 case ')' -> {
                     operand = group.plus(operand).whole().grouped();
@@ -173,8 +156,8 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         }
 
         private int readQuotation() {
-            int close = rest.indexOf("\\E", 2);
-            int end = close < 0 ? rest.length() : close;
+            int close = pattern.indexOf("\\E", position + 2);
+            int end = (close < 0 ? pattern.length() : close) - position;
             for (int i = 2; i < end; i++) {
                 append(LITERAL);
             }
@@ -182,18 +165,18 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         }
 
         private int readOpening() {
-            int flags = length(FLAGS);
+            int flags = PatternSyntax.flagsLength(pattern, position);
             if (flags > 0) {
                 return flags;
             }
             enclosing.push(group.plus(operand));
             group = OpenGroup.EMPTY;
             operand = NOTHING;
-            return length(OPENING);
+            return PatternSyntax.openingLength(pattern, position);
         }
 
         private int readCount() {
-            Matcher count = COUNT.matcher(rest);
+            Matcher count = COUNT.matcher(CharBuffer.wrap(pattern, position, pattern.length()));
             if (!count.lookingAt()) {
                 return readAtom();
             }
@@ -206,11 +189,13 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         /** A question mark after a repetition only makes it lazy. */
         private int repeat(long min, long max, int length) {
             operand = operand.times(min, max);
-            return rest.startsWith("?", length) ? length + 1 : length;
+            return pattern.startsWith("?", position + length) ? length + 1 : length;
         }
 
         private int readAtom() {
-            String atom = rest.substring(0, length(ATOM));
+            String atom =
+                    pattern.substring(
+                            position, position + PatternSyntax.atomLength(pattern, position));
             if (enclosing.size() > NESTING_MAX) {
                 append(TOO_LARGE);
             } else if (ASSERTIONS.contains(atom)) {
@@ -225,11 +210,6 @@ record PatternExpansion(long repetitions, long elements, MatchCost cost) {
         private void append(PatternExpansion next) {
             group = group.plus(operand);
             operand = next;
-        }
-
-        private int length(Pattern token) {
-            Matcher matcher = token.matcher(rest);
-            return matcher.lookingAt() ? matcher.end() : 0;
         }
     }
 }

@@ -89,13 +89,69 @@ class PatternLimitsTest {
     }
 
     @Test
-    void acceptsAHundredPatternsThatLibrdkafkaHasJoined() {
-        String joined =
-                IntStream.range(0, 100)
-                        .mapToObj(table -> "(^shop\\.public\\.table_" + table + "\\..*)")
-                        .collect(Collectors.joining("|"));
+    void acceptsAsManyJoinedPatternsAsKafkasProtocolCanCarry() {
+        assertThat(rejection(joined("^shop\\.public\\.table_N\\..*", 1000))).isEmpty();
+        assertThat(rejection(joined("^.*-ordersN", 1900))).isEmpty();
+        assertThat(rejection(joined("^shop\\.public\\.table_N\\..*", 1100)))
+                .contains("length in bytes", "32767");
+        assertThat(rejection("é|".repeat(11_000))).contains("length in bytes");
+        assertThat(rejection(joined("^tN", 2100))).contains("each character", "2000");
+    }
 
-        assertThat(rejection(joined)).isEmpty();
+    /** As librdkafka joins them. */
+    private static String joined(String pattern, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> "(" + pattern.replace("N", "" + number) + ")")
+                .collect(Collectors.joining("|"));
+    }
+
+    @Test
+    void theMostAlternativesDoNotOverflowTheStack() {
+        Pattern pattern = GroupLimits.pattern("pattern", joined(".*N", 1990));
+
+        assertThat(pattern.matches("a1989")).isTrue();
+        assertThat(pattern.matches("a")).isFalse();
+    }
+
+    @Test
+    void aPatternMatchesTheSameWithoutItsCapturingGroups() {
+        List<String> pieces =
+                List.of(
+                        "(", "(", ")", ")", "(?:", "(?i)", "(?P<n>", "[", "]", "[(-a]", "-", "\\",
+                        "\\Q", "\\E", "|", "*", "?", "a", "a", ".", "^");
+        List<String> texts = List.of("", "a", "A", "aa", "aA", "(", "(a", "-", "0", ":", "?", "a)");
+        int compared = 0;
+        for (long seed = 1; seed <= 10L * SEEDS; seed++) {
+            RandomSource random = RandomSource.seeded(seed);
+            StringBuilder text = new StringBuilder();
+            for (int i = random.nextInt(8); i >= 0; i--) {
+                text.append(pick(random, pieces));
+            }
+            if (rejection(text.toString()).isEmpty()) {
+                Pattern original = Pattern.compile(text.toString());
+                Pattern plain = GroupLimits.pattern("pattern", text.toString());
+                assertThat(plain.groupCount()).as("seed %d: %s", seed, text).isZero();
+                assertThat(texts.stream().filter(plain::matches).toList())
+                        .as("seed %d: %s", seed, text)
+                        .isEqualTo(texts.stream().filter(original::matches).toList());
+                compared += original.groupCount() > 0 ? 1 : 0;
+            }
+        }
+        assertThat(compared).isGreaterThan(SEEDS / 20);
+    }
+
+    @Test
+    void anErrorQuotesOnlyTheStartOfAPattern() {
+        assertThat(rejection(joined("^tN", 1500) + "|("))
+                .contains("not a valid")
+                .hasSizeLessThan(300);
+    }
+
+    @Test
+    void manyUnicodeClassesAreRejected() {
+        assertThat(rejection("[" + "\\pL\\PN".repeat(251) + "]"))
+                .contains("Unicode classes", "502");
+        assertThat(rejection("\\\\p".repeat(501))).isEmpty();
     }
 
     @Test
@@ -184,8 +240,8 @@ class PatternLimitsTest {
     @Test
     void longExpansionIsRejected() {
         assertThatThrownBy(() -> GroupLimits.topicPattern("a{1000}".repeat(5)))
-                .hasMessageContaining("5000 elements")
-                .hasMessageContaining("4000");
+                .hasMessageContaining("is 5000; the maximum is 4000.");
+        assertThat(rejection("a{1000}|".repeat(50))).contains("the maximum is 40000.");
     }
 
     @ParameterizedTest
@@ -199,12 +255,12 @@ class PatternLimitsTest {
                 ".*(?:a{200}|.{200})"
             })
     void aPatternWithManyElementsActiveAtOnceIsRejected(String pattern) {
-        assertThat(rejection(pattern)).contains("each character", "300");
+        assertThat(rejection(joined(pattern, 7))).contains("each character", "2000");
     }
 
     @Test
     void repetitionsThatAreWrittenOutByHandCountToo() {
-        assertThat(rejection(".*".repeat(500))).contains("each character");
+        assertThat(rejection(joined(".*".repeat(500), 5))).contains("each character");
     }
 
     @Test

@@ -40,7 +40,11 @@ public final class GroupErrors {
         return switch (rejection.metadata().getOrDefault(GroupLimits.FIELD, "")) {
             case GroupLimits.GROUP -> Errors.INVALID_GROUP_ID;
             case GroupLimits.ASSIGNOR -> Errors.UNSUPPORTED_ASSIGNOR;
-            case GroupLimits.TOPIC_PATTERN -> Errors.INVALID_REGULAR_EXPRESSION;
+            // librdkafka does not report INVALID_REGULAR_EXPRESSION, and waits for records forever.
+            case GroupLimits.TOPIC_PATTERN ->
+                    rejection.metadata().containsKey(GroupLimits.MAXIMUM)
+                            ? Errors.INVALID_REQUEST
+                            : Errors.INVALID_REGULAR_EXPRESSION;
             case GroupLimits.SESSION_TIMEOUT -> Errors.INVALID_SESSION_TIMEOUT;
             case GroupLimits.METADATA -> Errors.OFFSET_METADATA_TOO_LARGE;
             default -> general;

@@ -109,6 +109,8 @@ class ConsumerApisTest {
                 .isEqualTo(Errors.UNSUPPORTED_ASSIGNOR);
         assertThat(outcome(wire, consumerJoin("g").setSubscribedTopicRegex("(")))
                 .isEqualTo(Errors.INVALID_REGULAR_EXPRESSION);
+        assertThat(outcome(wire, consumerJoin("g").setSubscribedTopicRegex("(a{99}){99}")))
+                .isEqualTo(Errors.INVALID_REQUEST);
         Function<Integer, List<ConsumerGroupHeartbeatRequestData.TopicPartitions>> owning =
                 partition ->
                         List.of(
