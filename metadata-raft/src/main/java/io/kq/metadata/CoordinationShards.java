@@ -1,6 +1,5 @@
 package io.kq.metadata;
 
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.completion.TransactionCounts;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.coordinator.CoordinatorPorts;
@@ -124,8 +123,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
                                                 .hasDefault(
                                                         ChangedDefault
                                                                 .UNSUBSCRIBED_OFFSETS_EXPIRE)),
-                        () -> image.get().cluster().metadataVersion(),
-                        ClassicProtocol.STRICT);
+                        () -> image.get().cluster().metadataVersion());
         this.subscription = subscribe.apply(this::onUpdate);
     }
 

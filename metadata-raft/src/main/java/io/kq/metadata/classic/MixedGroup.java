@@ -9,7 +9,6 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupChange;
 import io.kq.metadata.group.GroupError;
 import io.kq.metadata.group.GroupMember;
-import io.kq.metadata.group.HandOver;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
@@ -95,7 +94,7 @@ public final class MixedGroup {
         if (before != null && Collections.disjoint(before.revoking().keySet(), owned)) {
             change.released(member.id(), before.version());
         }
-        return change.done(topics, HandOver.STRICT);
+        return change.done(topics);
     }
 
     /** The classic members must keep a common protocol, for when they are alone again. */
@@ -177,7 +176,7 @@ public final class MixedGroup {
             }
             results.add(error);
         }
-        return new Step<>(change.done(topics, HandOver.STRICT), remaining, List.copyOf(results));
+        return new Step<>(change.done(topics), remaining, List.copyOf(results));
     }
 
     private GroupError checkGeneration(MemberIdentity identity, int generation) {

@@ -1,5 +1,6 @@
 package io.kq.metadata.coordinator;
 
+import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.classic.ClassicProtocol.Input;
 import io.kq.metadata.classic.ClassicProtocol.Outcome;
 import io.kq.metadata.classic.ClassicProtocol.Response;
@@ -78,14 +79,14 @@ final class ClassicDecision {
                 decisions.metadataVersion(), "The classic group protocol");
         return isMixed()
                 ? of(mixed().join(input, request, mayAddPending), reply)
-                : of(decisions.classic().join(input, request, mayAddPending, reply));
+                : of(ClassicProtocol.join(input, request, mayAddPending, reply));
     }
 
     /** {@code onSynced} learns which state of a consumer group's member the response shows. */
     Decided<Effect> sync(
             SyncRequest request, Consumer<SyncResponse> reply, Consumer<GroupMember> onSynced) {
         if (!isMixed()) {
-            return of(decisions.classic().sync(input, request, reply));
+            return of(ClassicProtocol.sync(input, request, reply));
         }
         SyncResponse response = mixed().sync(request);
         return withoutRecords(
@@ -102,11 +103,11 @@ final class ClassicDecision {
     Decided<Effect> leave(List<MemberIdentity> members, Consumer<List<GroupError>> reply) {
         return isMixed()
                 ? of(mixed().leave(input.sessions(), members), reply)
-                : of(decisions.classic().leave(input, members, reply));
+                : of(ClassicProtocol.leave(input, members, reply));
     }
 
     Decided<Effect> expire(long dueMillis) {
-        return of(decisions.classic().expire(input, dueMillis));
+        return of(ClassicProtocol.expire(input, dueMillis));
     }
 
     /** Converts a classic group with members, if possible. A stable one has no waiting request. */

@@ -160,9 +160,7 @@ final class ClassicGroups implements ShardService {
 
                             @Override
                             public GroupError onClassic(ClassicGroup classic) {
-                                return ports.decisions()
-                                        .classic()
-                                        .checkHeartbeat(classic, member, generation);
+                                return ClassicProtocol.checkHeartbeat(classic, member, generation);
                             }
 
                             @Override

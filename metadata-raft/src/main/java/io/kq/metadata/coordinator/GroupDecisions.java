@@ -1,6 +1,5 @@
 package io.kq.metadata.coordinator;
 
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.CommitRule;
@@ -8,7 +7,6 @@ import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.Group;
 import io.kq.metadata.group.GroupChange;
 import io.kq.metadata.group.GroupMember;
-import io.kq.metadata.group.HandOver;
 import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.PatternMatches;
@@ -61,7 +59,6 @@ public final class GroupDecisions {
     private final Supplier<TopicIndex> topics;
     private final ShardLimits limits;
     private final IntSupplier metadataVersion;
-    private final ClassicProtocol classic;
     private final PatternMatches patterns = new PatternMatches();
 
     /**
@@ -71,40 +68,28 @@ public final class GroupDecisions {
      * @param metadataVersion the cluster's version, which limits the records that may be written
      */
     public GroupDecisions(
-            Supplier<TopicIndex> topics,
-            ShardLimits limits,
-            IntSupplier metadataVersion,
-            ClassicProtocol classic) {
+            Supplier<TopicIndex> topics, ShardLimits limits, IntSupplier metadataVersion) {
         this.topics = topics;
         this.limits = limits;
         this.metadataVersion = metadataVersion;
-        this.classic = classic;
     }
 
     /** Creates the decisions of a shard without a shared heap or eviction. */
     public GroupDecisions(
-            Supplier<TopicIndex> topics,
-            LongSupplier offsetBytesMax,
-            IntSupplier metadataVersion,
-            ClassicProtocol classic) {
+            Supplier<TopicIndex> topics, LongSupplier offsetBytesMax, IntSupplier metadataVersion) {
         this(
                 topics,
                 new ShardLimits(offsetBytesMax, StoreHeap.UNLIMITED, () -> false, () -> true),
-                metadataVersion,
-                classic);
+                metadataVersion);
     }
 
     /** Creates the decisions of a shard in a cluster at the latest {@code metadata.version}. */
     public GroupDecisions(Supplier<TopicIndex> topics, LongSupplier offsetBytesMax) {
-        this(topics, offsetBytesMax, () -> FeatureLevel.METADATA_LATEST, ClassicProtocol.STRICT);
+        this(topics, offsetBytesMax, () -> FeatureLevel.METADATA_LATEST);
     }
 
     int metadataVersion() {
         return metadataVersion.getAsInt();
-    }
-
-    ClassicProtocol classic() {
-        return classic;
     }
 
     private static GroupImage existing(ShardImage image, String id) {
@@ -161,7 +146,7 @@ public final class GroupDecisions {
 
     /** Returns the group after the change, with its new target assignment if it needs one. */
     ConsumerGroup after(GroupChange change) {
-        return change.done(topics(), HandOver.STRICT);
+        return change.done(topics());
     }
 
     /**
@@ -396,7 +381,7 @@ public final class GroupDecisions {
 
     private static Optional<RejectedException> refusal(
             ConsumerGroup group, String memberId, int epoch, TopicIdPartition partition) {
-        return switch (CommitRule.STRICT.judge(group, memberId, epoch, partition)) {
+        return switch (CommitRule.judge(group, memberId, epoch, partition)) {
             case TAKEN -> Optional.empty();
             case UNKNOWN_MEMBER ->
                     Optional.of(CoordinatorErrors.unknownMember(group.id(), memberId));

@@ -1,5 +1,6 @@
 package io.kq.metadata.coordinator;
 
+import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.classic.MemberIdentity;
 import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.group.ClassicGroup;
@@ -104,7 +105,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
 
     @Override
     public GroupError onClassic(ClassicGroup group) {
-        return decisions.classic().checkCommit(group, member, generation);
+        return ClassicProtocol.checkCommit(group, member, generation);
     }
 
     @Override
@@ -122,8 +123,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         }
         if (generation != known.epoch()) {
             for (TopicIdPartition partition : commits.keySet()) {
-                if (CommitRule.STRICT.judge(group, known.id(), generation, partition)
-                        != Verdict.TAKEN) {
+                if (CommitRule.judge(group, known.id(), generation, partition) != Verdict.TAKEN) {
                     return known.info().isClassic()
                             ? GroupError.ILLEGAL_GENERATION
                             : GroupError.STALE_MEMBER_EPOCH;

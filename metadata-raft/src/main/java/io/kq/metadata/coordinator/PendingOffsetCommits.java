@@ -169,7 +169,7 @@ final class PendingOffsetCommits {
         String memberId = offsets.member().memberId();
         for (TopicIdPartition partition : partitions) {
             Verdict verdict =
-                    CommitRule.STRICT.judge(
+                    CommitRule.judge(
                             group.consumerGroup(), memberId, offsets.generation(), partition);
             if (verdict != Verdict.TAKEN) {
                 return verdict == Verdict.UNKNOWN_MEMBER

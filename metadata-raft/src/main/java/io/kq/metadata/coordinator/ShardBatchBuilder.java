@@ -4,7 +4,6 @@ import io.kq.metadata.coordinator.ShardOperation.Decided;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupChange;
 import io.kq.metadata.group.GroupMember;
-import io.kq.metadata.group.HandOver;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.GroupImage;
 import io.kq.metadata.shard.GroupRecords;
@@ -305,7 +304,7 @@ final class ShardBatchBuilder {
         if (!pacing.delays(change)) {
             return decisions.after(change);
         }
-        return change.delayed(decisions.topics(), HandOver.STRICT)
+        return change.delayed(decisions.topics())
                 .filter(group -> ShardRecordSize.boundOfAssignment(group) <= BYTES_MAX)
                 .orElseGet(() -> decisions.after(change));
     }

@@ -3,14 +3,12 @@ package io.kq.metadata.group;
 import io.kq.protocol.TopicIdPartition;
 
 /** Whether a member may commit an offset of a partition (rules 4 and 11; KIP-1251). */
-@FunctionalInterface
-public interface CommitRule {
+public final class CommitRule {
 
-    /** Why not, or that it may. */
-    Verdict judge(ConsumerGroup group, String memberId, int epoch, TopicIdPartition partition);
+    private CommitRule() {}
 
     /** What a commit comes to. */
-    enum Verdict {
+    public enum Verdict {
         TAKEN,
         /** No such member: it left, was removed, or was replaced. */
         UNKNOWN_MEMBER,
@@ -21,21 +19,19 @@ public interface CommitRule {
     }
 
     /**
-     * The partition has been this member's without a break since before it said so: then nobody
-     * else can have read it meanwhile.
+     * Accepts the commit if the member has owned the partition without a break since the request's
+     * epoch, because no other member can then have read it meanwhile.
      */
-    CommitRule STRICT =
-            (group, memberId, epoch, partition) -> {
-                GroupMember member = group.members().get(memberId);
-                if (member == null) {
-                    return Verdict.UNKNOWN_MEMBER;
-                }
-                Integer since = member.ownedSince(partition);
-                if (since == null) {
-                    return Verdict.NOT_OWNED;
-                }
-                return since <= epoch && epoch <= member.epoch()
-                        ? Verdict.TAKEN
-                        : Verdict.OTHER_EPOCH;
-            };
+    public static Verdict judge(
+            ConsumerGroup group, String memberId, int epoch, TopicIdPartition partition) {
+        GroupMember member = group.members().get(memberId);
+        if (member == null) {
+            return Verdict.UNKNOWN_MEMBER;
+        }
+        Integer since = member.ownedSince(partition);
+        if (since == null) {
+            return Verdict.NOT_OWNED;
+        }
+        return since <= epoch && epoch <= member.epoch() ? Verdict.TAKEN : Verdict.OTHER_EPOCH;
+    }
 }

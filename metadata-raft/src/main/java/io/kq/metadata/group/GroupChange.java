@@ -167,7 +167,7 @@ public final class GroupChange {
     }
 
     /** The group afterwards; the same one if nothing has happened. */
-    public ConsumerGroup done(TopicIndex topics, HandOver handOver) {
+    public ConsumerGroup done(TopicIndex topics) {
         GroupSpec spec = spec(topics);
         Map<UUID, Integer> counts = spec.partitionCounts();
         ConsumerGroup next = group(before.epoch(), before.reason(), counts, target);
@@ -175,22 +175,21 @@ public final class GroupChange {
             Assignor assignor = Assignors.of(next.assignor()).orElseThrow();
             next = group(before.epoch() + 1, reason(), counts, assignor.assign(spec));
         }
-        return handedOver(next, handOver);
+        return handedOver(next);
     }
 
     /**
      * The group afterwards if its assignment has to wait: it keeps its epoch and what is still
      * valid of its target. Empty if no assignment is needed. {@link #done} may follow.
      */
-    public Optional<ConsumerGroup> delayed(TopicIndex topics, HandOver handOver) {
+    public Optional<ConsumerGroup> delayed(TopicIndex topics) {
         GroupSpec spec = spec(topics);
         if (reasons.isEmpty()) {
             return Optional.empty();
         }
         String reason = ConsumerGroup.DELAYED + reasons.get(0);
         Shares kept = stillSubscribed(spec.members());
-        return Optional.of(
-                handedOver(group(before.epoch(), reason, spec.partitionCounts(), kept), handOver));
+        return Optional.of(handedOver(group(before.epoch(), reason, spec.partitionCounts(), kept)));
     }
 
     /** The assignor's input. Changed topics are one more reason for an assignment. */
@@ -223,9 +222,9 @@ public final class GroupChange {
         return new GroupSpec(specs, counts);
     }
 
-    private ConsumerGroup handedOver(ConsumerGroup next, HandOver handOver) {
+    private ConsumerGroup handedOver(ConsumerGroup next) {
         SortedMap<String, GroupMember> moved = new TreeMap<>(members);
-        handOver.proceed(next, moved);
+        HandOver.proceed(next, moved);
         return new ConsumerGroup(
                 next.id(),
                 next.epoch(),

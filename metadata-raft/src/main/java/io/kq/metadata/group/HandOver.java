@@ -12,23 +12,23 @@ import java.util.SortedMap;
  * release what is not its share any more, and given what nobody else has (rules 6 and 7). A
  * partition is never two members'.
  */
-@FunctionalInterface
-public interface HandOver {
+final class HandOver {
 
-    /** Changes members in place; those for whom nothing changes stay the same objects. */
-    void proceed(ConsumerGroup group, SortedMap<String, GroupMember> members);
+    private HandOver() {}
 
-    /** First released, then given. */
-    HandOver STRICT =
-            (group, members) -> {
-                members.replaceAll((id, member) -> releasing(member, group));
-                Set<TopicIdPartition> owned = new HashSet<>();
-                for (GroupMember member : members.values()) {
-                    owned.addAll(member.assigned().keySet());
-                    owned.addAll(member.revoking().keySet());
-                }
-                members.replaceAll((id, member) -> getting(member, group, owned));
-            };
+    /**
+     * Revokes first, and then assigns. Changes the map in place; a member for which nothing changes
+     * stays the same object.
+     */
+    static void proceed(ConsumerGroup group, SortedMap<String, GroupMember> members) {
+        members.replaceAll((id, member) -> releasing(member, group));
+        Set<TopicIdPartition> owned = new HashSet<>();
+        for (GroupMember member : members.values()) {
+            owned.addAll(member.assigned().keySet());
+            owned.addAll(member.revoking().keySet());
+        }
+        members.replaceAll((id, member) -> getting(member, group, owned));
+    }
 
     /** What is being released stays so, even if it is the member's share again. */
     private static GroupMember releasing(GroupMember member, ConsumerGroup group) {

@@ -23,9 +23,9 @@ final class ClassicSimulation {
     private final Settings settings;
     private final List<SimulatedClient> clients = new ArrayList<>();
 
-    ClassicSimulation(long seed, ClassicProtocol protocol, boolean losesLastEntry) {
+    ClassicSimulation(long seed, boolean losesLastEntry) {
         this.world = new SimulatedWorld(seed);
-        this.coordinators = new SimulatedCoordinators(world, history, protocol, losesLastEntry);
+        this.coordinators = new SimulatedCoordinators(world, history, losesLastEntry);
         this.settings =
                 new Settings(
                         Duration.ofMillis(world.chance(50) ? 0 : 500), world.chance(25) ? 3 : 100);

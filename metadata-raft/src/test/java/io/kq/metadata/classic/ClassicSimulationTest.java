@@ -2,9 +2,10 @@ package io.kq.metadata.classic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.classic.FaultyProtocol.Bug;
+import io.kq.runtime.Mutant;
 import io.kq.runtime.Seeds;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,63 +38,65 @@ class ClassicSimulationTest {
 
     private static ClassicHistory run(long seed) {
         try {
-            return new ClassicSimulation(seed, ClassicProtocol.STRICT, false).run();
+            return new ClassicSimulation(seed, false).run();
         } catch (RuntimeException crash) {
             throw new AssertionError("-Dkq.seed=" + seed, crash);
         }
     }
 
-    private static void assertFinds(
-            ClassicProtocol protocol, boolean losesLastEntry, String violation) {
-        boolean found =
-                LongStream.rangeClosed(1, SEARCH_SEEDS_MAX)
-                        .mapToObj(
-                                seed -> new ClassicSimulation(seed, protocol, losesLastEntry).run())
-                        .anyMatch(history -> history.violations().contains(violation));
-        assertThat(found).as(violation).isTrue();
+    private static boolean finds(boolean losesLastEntry, String violation) {
+        return LongStream.rangeClosed(1, SEARCH_SEEDS_MAX)
+                .mapToObj(seed -> new ClassicSimulation(seed, losesLastEntry).run())
+                .anyMatch(history -> history.violations().contains(violation));
     }
 
-    private static void assertFinds(Bug bug, String violation) {
-        assertFinds(new FaultyProtocol(bug), false, violation);
+    private static void assertFinds(ClassicBug bug, String violation) throws Exception {
+        assertThat(Mutant.call(bug.edit(), () -> finds(false, violation))).as(violation).isTrue();
     }
 
     @Test
-    void findsASecondAssignmentInAGeneration() {
-        assertFinds(Bug.EVERY_LEADER_SYNC_ASSIGNS, "C1: two assignments in one generation");
+    @Tag("heavy")
+    void findsASecondAssignmentInAGeneration() throws Exception {
+        assertFinds(ClassicBug.EVERY_LEADER_SYNC_ASSIGNS, "C1: two assignments in one generation");
     }
 
     @Test
-    void findsAFollowerThatDoesNotWaitForTheLeader() {
+    @Tag("heavy")
+    void findsAFollowerThatDoesNotWaitForTheLeader() throws Exception {
         assertFinds(
-                Bug.FOLLOWERS_DO_NOT_WAIT_FOR_THE_LEADER,
+                ClassicBug.FOLLOWERS_DO_NOT_WAIT_FOR_THE_LEADER,
                 "C1: a member did not get its own assignment");
     }
 
     @Test
-    void findsAGenerationThatIsUsedAgain() {
-        assertFinds(Bug.GENERATION_RESTARTS_WHEN_EMPTY, "C2: the generation went back");
+    @Tag("heavy")
+    void findsAGenerationThatIsUsedAgain() throws Exception {
+        assertFinds(ClassicBug.GENERATION_RESTARTS_WHEN_EMPTY, "C2: the generation went back");
         assertFinds(
-                Bug.GENERATION_RESTARTS_WHEN_EMPTY,
+                ClassicBug.GENERATION_RESTARTS_WHEN_EMPTY,
                 "C1: two leaders or protocols in one generation");
     }
 
     @Test
-    void findsARequestThatIsNeverAnswered() {
-        assertFinds(Bug.FENCED_REQUESTS_ARE_DROPPED, "C3: a request was never answered");
+    @Tag("heavy")
+    void findsARequestThatIsNeverAnswered() throws Exception {
+        assertFinds(ClassicBug.FENCED_REQUESTS_ARE_DROPPED, "C3: a request was never answered");
     }
 
     @Test
     void findsACommitThatAFailoverLoses() {
-        assertFinds(ClassicProtocol.STRICT, true, "C4: an acknowledged commit was lost");
+        assertThat(finds(true, "C4: an acknowledged commit was lost")).isTrue();
     }
 
     @Test
-    void findsACommitOfAnOldGeneration() {
-        assertFinds(Bug.COMMIT_IGNORES_THE_GENERATION, "C5: a fenced member committed");
+    @Tag("heavy")
+    void findsACommitOfAnOldGeneration() throws Exception {
+        assertFinds(ClassicBug.COMMIT_IGNORES_THE_GENERATION, "C5: a fenced member committed");
     }
 
     @Test
-    void findsPendingIdsThatKeepAGroupFromBecomingEmpty() {
-        assertFinds(Bug.PENDING_IDS_BLOCK_EXPIRY, "C6: the group did not become empty");
+    @Tag("heavy")
+    void findsPendingIdsThatKeepAGroupFromBecomingEmpty() throws Exception {
+        assertFinds(ClassicBug.PENDING_IDS_BLOCK_EXPIRY, "C6: the group did not become empty");
     }
 }

@@ -36,11 +36,7 @@ final class SimulatedCoordinators {
     private ShardImage previous = ShardImage.EMPTY;
     private Leader leader;
 
-    SimulatedCoordinators(
-            SimulatedWorld world,
-            ClassicHistory history,
-            ClassicProtocol protocol,
-            boolean losesLastEntry) {
+    SimulatedCoordinators(SimulatedWorld world, ClassicHistory history, boolean losesLastEntry) {
         this.world = world;
         this.history = history;
         this.losesLastEntry = losesLastEntry;
@@ -48,8 +44,7 @@ final class SimulatedCoordinators {
                 new GroupDecisions(
                         () -> TopicIndex.EMPTY,
                         () -> Long.MAX_VALUE,
-                        () -> FeatureLevel.METADATA_LATEST,
-                        protocol);
+                        () -> FeatureLevel.METADATA_LATEST);
         this.leader = new Leader(1, ShardImage.EMPTY);
     }
 

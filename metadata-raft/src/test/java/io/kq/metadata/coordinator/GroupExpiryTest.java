@@ -2,7 +2,6 @@ package io.kq.metadata.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.coordinator.GroupDecisions.Commit;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.record.AppliedEntry;
@@ -47,8 +46,7 @@ class GroupExpiryTest {
                                     0),
                             () -> evictsGroups,
                             () -> true),
-                    () -> FeatureLevel.METADATA_LATEST,
-                    ClassicProtocol.STRICT);
+                    () -> FeatureLevel.METADATA_LATEST);
     private final CoordinatorLoop coordinator =
             new CoordinatorLoop(
                     0,

@@ -1,6 +1,5 @@
 package io.kq.metadata.coordinator;
 
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.group.TopicIndex.Topic;
@@ -66,8 +65,7 @@ final class SimulatedShard {
                         () -> {
                             clock.advance(timePerWrite);
                             return metadataVersion;
-                        },
-                        ClassicProtocol.STRICT);
+                        });
         coordinator = newCoordinator();
         leads();
     }

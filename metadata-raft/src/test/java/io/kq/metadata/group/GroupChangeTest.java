@@ -25,7 +25,7 @@ class GroupChangeTest {
     private ConsumerGroup group = ConsumerGroup.empty("g");
 
     private void change(UnaryOperator<GroupChange> what) {
-        group = what.apply(new GroupChange(group)).done(TopicIndex.of(topics), HandOver.STRICT);
+        group = what.apply(new GroupChange(group)).done(TopicIndex.of(topics));
     }
 
     private static MemberInfo of(String instance, String... names) {
@@ -50,7 +50,7 @@ class GroupChangeTest {
     }
 
     private Verdict commit(String id, int epoch, int partition) {
-        return CommitRule.STRICT.judge(group, id, epoch, new TopicIdPartition(A, partition));
+        return CommitRule.judge(group, id, epoch, new TopicIdPartition(A, partition));
     }
 
     @Test
@@ -187,7 +187,7 @@ class GroupChangeTest {
         }
         change.join("other", SampleMembers.of("", Set.of(), "b.*"));
 
-        group = change.done(all.with(counting), HandOver.STRICT);
+        group = change.done(all.with(counting));
 
         assertThat(scans).hasValue(2);
         assertThat(member("m3").assigned()).hasSize(1);

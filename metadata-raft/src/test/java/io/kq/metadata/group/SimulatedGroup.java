@@ -20,11 +20,6 @@ import java.util.UUID;
  */
 final class SimulatedGroup {
 
-    /** Rules, of which a test of the test changes one. */
-    record Rules(HandOver handOver, CommitRule commits, boolean versionsCount) {
-        static final Rules STRICT = new Rules(HandOver.STRICT, CommitRule.STRICT, true);
-    }
-
     /** A consumer's process. It goes on with what it knows until it hears otherwise. */
     private static final class Client {
         private final String id;
@@ -40,7 +35,9 @@ final class SimulatedGroup {
     /** To whom a partition was given last, and in which epoch. */
     private record Given(String member, int epoch) {}
 
-    private final Rules rules;
+    /** False plants a bug in the simulated clients: a late revocation counts as a current one. */
+    private final boolean versionsCount;
+
     private final RandomSource random;
     private final Map<String, Client> clients = new TreeMap<>();
     private final List<Client> zombies = new ArrayList<>();
@@ -50,9 +47,9 @@ final class SimulatedGroup {
     private ConsumerGroup group = ConsumerGroup.empty("g");
     private int named;
 
-    SimulatedGroup(long seed, Rules rules) {
+    SimulatedGroup(long seed, boolean versionsCount) {
         this.random = RandomSource.seeded(seed);
-        this.rules = rules;
+        this.versionsCount = versionsCount;
         for (int t = 0; t < 3; t++) {
             topics.put("t" + t, new Topic(new UUID(0, t + 1L), 1 + random.nextInt(5)));
         }
@@ -139,7 +136,7 @@ final class SimulatedGroup {
 
     private void change(GroupChange change) {
         ConsumerGroup before = group;
-        group = change.done(TopicIndex.of(topics), rules.handOver());
+        group = change.done(TopicIndex.of(topics));
         for (GroupMember member : group.members().values()) {
             GroupMember old = before.members().get(member.id());
             member.owned()
@@ -185,7 +182,7 @@ final class SimulatedGroup {
         if (present != null) {
             change(
                     new GroupChange(group)
-                            .released(member, rules.versionsCount() ? version : present.version()));
+                            .released(member, versionsCount ? version : present.version()));
         }
     }
 
@@ -204,7 +201,7 @@ final class SimulatedGroup {
     }
 
     private void committed(String member, int epoch, TopicIdPartition partition) {
-        Verdict verdict = rules.commits().judge(group, member, epoch, partition);
+        Verdict verdict = CommitRule.judge(group, member, epoch, partition);
         Given last = given.get(partition);
         boolean right = last != null && last.member().equals(member) && last.epoch() <= epoch;
         if (verdict == Verdict.TAKEN && !right) {

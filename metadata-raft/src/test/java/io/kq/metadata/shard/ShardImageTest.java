@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupChange;
-import io.kq.metadata.group.HandOver;
 import io.kq.metadata.group.SampleMembers;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.group.TopicIndex.Topic;
@@ -142,7 +141,6 @@ class ShardImageTest {
                 TopicIndex.of(
                         Map.of(
                                 "a", new Topic(A, 1 + random.nextInt(6)),
-                                "b0", new Topic(new UUID(0, 2), 3))),
-                HandOver.STRICT);
+                                "b0", new Topic(new UUID(0, 2), 3))));
     }
 }

@@ -2,7 +2,6 @@ package io.kq.broker.request.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.classic.JoinRequest;
 import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.completion.TransactionLink;
@@ -85,8 +84,7 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                                 new GroupDecisions(
                                         () -> topics,
                                         () -> Long.MAX_VALUE / 2,
-                                        () -> metadataVersion,
-                                        ClassicProtocol.STRICT),
+                                        () -> metadataVersion),
                                 Duration.ofMinutes(1),
                                 Optional.empty()),
                         transactions);

@@ -2,7 +2,6 @@ package io.kq.mirror.control;
 
 import io.kq.broker.request.group.NamedPartition;
 import io.kq.broker.request.group.PartitionOffset;
-import io.kq.metadata.classic.ClassicProtocol;
 import io.kq.metadata.coordinator.GroupDecisions;
 import io.kq.metadata.coordinator.ShardOperation;
 import io.kq.metadata.group.TopicIndex;
@@ -30,9 +29,7 @@ final class SimulatedGroups implements LocalGroups {
 
     SimulatedGroups(SimulatedCluster cluster) {
         this.cluster = cluster;
-        this.decisions =
-                new GroupDecisions(
-                        () -> topics, () -> 1 << 20, this::level, ClassicProtocol.STRICT);
+        this.decisions = new GroupDecisions(() -> topics, () -> 1 << 20, this::level);
     }
 
     private int level() {
