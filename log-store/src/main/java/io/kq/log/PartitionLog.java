@@ -12,6 +12,7 @@ import io.kq.log.slice.LogSlice;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -191,6 +192,9 @@ public interface PartitionLog {
 
     /** A copy of the state of each idempotent producer that has not expired, by producer id. */
     Map<Long, ProducerState> producers();
+
+    /** Whether the batch is a retry of one that the log has. Any thread. */
+    boolean hasBatch(RecordBatchHeader header);
 
     /**
      * Finds the largest leader epoch in this log that is at most {@code leaderEpoch}, and its end

@@ -27,6 +27,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.BrokenInvariantException;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
@@ -320,6 +321,11 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public long batchTimestampAt(long offset) {
         return lookups.batchTimestampAt(offset);
+    }
+
+    @Override
+    public boolean hasBatch(RecordBatchHeader header) {
+        return writer.producers().find(table -> table.hasBatch(header));
     }
 
     @Override

@@ -62,7 +62,9 @@ final class NodeShares {
                 .useSources(
                         groupId ->
                                 groups.share().membership().topics(asNode(node.clock()), groupId));
-        admin.configs().useHoldRecorder(requests::recordHolds);
+        admin.configs().jobs().useRecorder(requests::recordHolds);
+        groups.admin().useHolds(admin.configs().jobs());
+        groups.share().offsets().useHolds(admin.configs().jobs());
         stop.add(StopSequence.Stage.REST, "share partitions", requests);
         node.work().register(WorkKind.SHARE_STATE, requests::oldestStateCall);
         return requests;

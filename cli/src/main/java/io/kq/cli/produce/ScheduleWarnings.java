@@ -82,8 +82,8 @@ final class ScheduleWarnings implements RecordFormat {
             warn.accept(
                     "No share group with share.delivery.delay.ms reads topic '"
                             + topic
-                            + "' yet. A group that starts later skips these jobs, unless it has"
-                            + " share.auto.offset.reset=earliest.");
+                            + "' yet. The jobs wait for one. In a cluster created before 0.6.0, it"
+                            + " needs share.auto.offset.reset=earliest.");
         }
         if (found.sizeLimited() && !found.deadLetters()) {
             warn.accept(

@@ -238,6 +238,12 @@ public final class ProducerTable {
         throw outOfOrder(header, String.valueOf(expected));
     }
 
+    /** Whether the batch repeats one that the log has. */
+    public boolean hasBatch(RecordBatchHeader header) {
+        ProducerState known = header.isIdempotent() ? producers.get(header.producerId()) : null;
+        return known != null && findOriginal(header, known).isPresent();
+    }
+
     private Optional<SequencedBatch> findOriginal(RecordBatchHeader header, ProducerState known) {
         return known.lastBatches().stream()
                 .filter(batch -> header.producerEpoch() == known.epoch())

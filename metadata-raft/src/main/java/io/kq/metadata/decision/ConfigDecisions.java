@@ -12,6 +12,7 @@ import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.MinIsr;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.tier.TierMode;
@@ -66,7 +67,8 @@ public final class ConfigDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         normalized(operation.changes())
                 .forEach(
-                        (key, value) -> {
+                        (key, requested) -> {
+                            Optional<String> value = requested.map(set -> merged(topic, key, set));
                             value.ifPresent(set -> ConfigLevels.requireForTopic(key, set, image));
                             Optional<String> currentValue =
                                     Optional.ofNullable(topic.configs().get(key));
@@ -95,6 +97,12 @@ public final class ConfigDecisions {
         }
         records.addAll(PartitionEdits.elrClearingRecords(topic, after));
         return Decision.of(records, topic.id());
+    }
+
+    private static String merged(TopicImage topic, String key, String value) {
+        return key.equals(TopicConfig.SHARE_RETENTION_HOLDERS.key())
+                ? JobHolders.merge(topic.configs().getOrDefault(key, ""), value)
+                : value;
     }
 
     /**

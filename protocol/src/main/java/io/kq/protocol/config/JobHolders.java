@@ -4,31 +4,54 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The stored fact that a topic has jobs which retention must wait for. It is the value of {@link
- * TopicConfig#SHARE_RETENTION_HOLDERS}, so restores and mirrors copy it with the other configs.
+ * The stored fact that a topic has had jobs, which retention must wait for. It is the value of
+ * {@link TopicConfig#SHARE_RETENTION_HOLDERS}, so restores and mirrors copy it with the other
+ * configs. A topic never loses it, so a leader with stale metadata cannot miss a hold.
  *
  * @param origin identifies the topic and cluster that recorded it, so that a copy can be recognized
  * @param holdMillis the longest hold that has applied there
- * @param groups the share groups with delays that read the topic; empty: no group has claimed its
- *     scheduled jobs
+ * @param groups the share groups with delays that read the topic
+ * @param released by partition, how far an operator has given up the jobs that no group claims
  */
-public record JobHolders(String origin, long holdMillis, List<String> groups) {
+public record JobHolders(
+        String origin, long holdMillis, List<String> groups, Map<Integer, Release> released) {
 
-    /** The value after the last holder has released the topic. */
+    /** The value with which an operator gives up the unclaimed jobs. It is not stored. */
     public static final String RELEASED = "none";
 
     private static final String ORIGIN = "origin=";
     private static final String HOLD = "hold.ms=";
     private static final String GROUP = "group=";
+    private static final String RELEASES = "released=";
+
+    /**
+     * A partition's high watermark when its jobs were given up.
+     *
+     * @param leaderEpoch records of later epochs are not given up, whatever their offsets
+     */
+    public record Release(long offset, int leaderEpoch) {
+
+        private Release latest(Release other) {
+            boolean later =
+                    leaderEpoch == other.leaderEpoch
+                            ? offset > other.offset
+                            : leaderEpoch > other.leaderEpoch;
+            return later ? this : other;
+        }
+    }
 
     public JobHolders {
         groups = groups.stream().distinct().sorted().toList();
+        released = Collections.unmodifiableMap(new TreeMap<>(released));
     }
 
     /** Whether {@link #parse} has a result for a valid value. Cheap enough for each batch. */
@@ -37,7 +60,7 @@ public record JobHolders(String origin, long holdMillis, List<String> groups) {
     }
 
     /**
-     * Empty if the topic was never held, or has been released.
+     * Empty if the topic was never held.
      *
      * @throws IllegalArgumentException with a message for a person
      */
@@ -45,32 +68,73 @@ public record JobHolders(String origin, long holdMillis, List<String> groups) {
         if (!isHeld(value)) {
             return Optional.empty();
         }
-        List<String> parts = List.of(value.split(",", -1));
-        if (parts.size() < 2
-                || !parts.get(0).matches(ORIGIN + "[\\w@-]+")
-                || !parts.get(1).matches(HOLD + "\\d+")
-                || !parts.stream().skip(2).allMatch(part -> part.matches(GROUP + ".+"))) {
-            throw new IllegalArgumentException(
-                    "brokers maintain this config. To release the topic, set it to " + RELEASED);
+        String[] parts = value.split(",", -1);
+        require(
+                parts.length >= 2
+                        && parts[0].matches(ORIGIN + "[\\w@-]+")
+                        && parts[1].matches(HOLD + "\\d+"));
+        List<String> groups = new ArrayList<>();
+        Map<Integer, Release> released = new TreeMap<>();
+        for (int i = 2; i < parts.length; i++) {
+            if (parts[i].startsWith(RELEASES)) {
+                for (String entry : parts[i].substring(RELEASES.length()).split("/", -1)) {
+                    require(entry.matches("\\d+:\\d+@\\d+"));
+                    String[] numbers = entry.split("[:@]", -1);
+                    released.put(
+                            Integer.parseInt(numbers[0]),
+                            new Release(Long.parseLong(numbers[1]), Integer.parseInt(numbers[2])));
+                }
+            } else {
+                require(parts[i].matches(GROUP + ".+"));
+                groups.add(URLDecoder.decode(parts[i].substring(GROUP.length()), UTF_8));
+            }
         }
         return Optional.of(
                 new JobHolders(
-                        parts.get(0).substring(ORIGIN.length()),
-                        Long.parseLong(parts.get(1).substring(HOLD.length())),
-                        parts.stream()
-                                .skip(2)
-                                .map(
-                                        part ->
-                                                URLDecoder.decode(
-                                                        part.substring(GROUP.length()), UTF_8))
-                                .toList()));
+                        parts[0].substring(ORIGIN.length()),
+                        Long.parseLong(parts[1].substring(HOLD.length())),
+                        groups,
+                        released));
+    }
+
+    private static void require(boolean valid) {
+        if (!valid) {
+            throw new IllegalArgumentException(
+                    "brokers maintain this config. To release the topic, set it to " + RELEASED);
+        }
+    }
+
+    /**
+     * The value to store when {@code next} replaces {@code stored}. Nodes write concurrently, so it
+     * keeps the releases that the writer had not seen.
+     */
+    public static String merge(String stored, String next) {
+        JobHolders before = parse(stored).orElse(null);
+        JobHolders after = parse(next).orElse(null);
+        if (before == null || after == null || !before.origin.equals(after.origin)) {
+            return next;
+        }
+        Map<Integer, Release> both = new TreeMap<>(before.released);
+        after.released.forEach((partition, at) -> both.merge(partition, at, Release::latest));
+        return new JobHolders(after.origin, after.holdMillis, after.groups, both).format();
     }
 
     /** The stored form. A group id can have any character, so it is URL-encoded. */
     public String format() {
-        return Stream.concat(
-                        Stream.of(ORIGIN + origin, HOLD + holdMillis),
-                        groups.stream().map(id -> GROUP + URLEncoder.encode(id, UTF_8)))
-                .collect(Collectors.joining(","));
+        List<String> parts = new ArrayList<>(List.of(ORIGIN + origin, HOLD + holdMillis));
+        groups.forEach(id -> parts.add(GROUP + URLEncoder.encode(id, UTF_8)));
+        if (!released.isEmpty()) {
+            parts.add(
+                    released.entrySet().stream()
+                            .map(
+                                    at ->
+                                            at.getKey()
+                                                    + ":"
+                                                    + at.getValue().offset()
+                                                    + "@"
+                                                    + at.getValue().leaderEpoch())
+                            .collect(Collectors.joining("/", RELEASES, "")));
+        }
+        return String.join(",", parts);
     }
 }

@@ -242,8 +242,8 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                         ? "Writes are rejected at retention.bytes, because deleting the oldest"
                                 + " records would lose jobs."
                         : "The log grows until a group claims the jobs, or you give them up.",
-                "start a worker of a group with share.delivery.delay.ms and"
-                        + " share.auto.offset.reset=earliest",
+                "start a worker of a group with share.delivery.delay.ms; if that group has read the"
+                        + " topic without delays, reset its offsets",
                 "to give the jobs up: kq configs --alter --topic NAME --add-config"
                         + " share.retention.holders=none",
                 "if producers keep sending kq.deliver.at to a topic that is no queue, set its"

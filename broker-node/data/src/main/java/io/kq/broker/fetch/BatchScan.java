@@ -59,16 +59,23 @@ public final class BatchScan implements AutoCloseable {
             ReadReplica replica, long offset, Isolation isolation, int bytesMax) {
         ReadStep step = step(replica, offset, isolation);
         Watermarks marks = replica.reads().committedWatermarks();
-        BatchScan scan =
-                new BatchScan(
-                        step.withoutAborted(
-                                step.verified(step.locate(marks, bytesMax), marks, false)));
+        try {
+            return of(
+                    step.withoutAborted(step.verified(step.locate(marks, bytesMax), marks, false)));
+        } catch (IOException e) {
+            throw step.unreadable(e);
+        }
+    }
+
+    /** Takes over a slice, and reads its headers. Blocks. */
+    public static BatchScan of(LogSlice slice) throws IOException {
+        BatchScan scan = new BatchScan(slice);
         try {
             scan.readHeaders();
             return scan;
         } catch (IOException e) {
             scan.close();
-            throw step.unreadable(e);
+            throw e;
         }
     }
 

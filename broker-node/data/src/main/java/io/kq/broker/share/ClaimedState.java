@@ -61,7 +61,7 @@ record ClaimedState(
      * truncation.
      */
     CompletableFuture<ClaimedState> truncatedTo(long offset) {
-        if (offset >= snapshot.endOffset()) {
+        if (offset >= snapshot.coveredEnd()) {
             return completedFuture(this);
         }
         Map<Integer, byte[]> changes = new TreeMap<>();

@@ -5,126 +5,146 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.partition.Hold;
 import io.kq.broker.share.HoldingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Readers;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
-import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Stops compaction at the unfinished jobs of groups with holds. Each replica compacts by itself, so
- * followers ask the leader. The cleaner does not wait: each of its rounds acts on what the one
- * before has asked. Any thread.
+ * Stops the compaction of one replica at its first unfinished job. Each replica compacts by itself,
+ * so followers ask the leader. The cleaner does not wait: each of its rounds acts on what the one
+ * before has asked. It serves one leader epoch. Any thread.
  */
 final class CompactionHolds {
 
-    /**
-     * What is known of one replica.
-     *
-     * @param committedEnd when the groups were asked; a later record may be a new group's job
-     */
-    private record Known(long committedEnd, List<Hold> holds) {
-        static final Known NOTHING = new Known(0, List.of());
-    }
-
-    private record Lookup(Known before, CompletableFuture<Known> result) {}
-
+    private final PartitionLog log;
     private final HoldingGroups groups;
     private final QueueHolds.Directory directory;
     private final Clock clock;
-    private final Map<TopicIdPartition, Lookup> lookups = new ConcurrentHashMap<>();
+    private final UnclaimedJobs unclaimed;
 
-    CompactionHolds(HoldingGroups groups, QueueHolds.Directory directory, Clock clock) {
+    /** The high watermark at the start of the latest lookup. */
+    private volatile long committedEnd;
+
+    // Guarded by this.
+    private List<Hold> known = List.of(unchecked(0));
+    private CompletableFuture<List<Hold>> lookup = completedFuture(known);
+
+    CompactionHolds(
+            PartitionLog log,
+            HoldingGroups groups,
+            QueueHolds.Directory directory,
+            SharePartitions.Host host) {
+        this.log = log;
         this.groups = groups;
         this.directory = directory;
-        this.clock = clock;
+        this.clock = host.environment().clock();
+        this.unclaimed =
+                new UnclaimedJobs(
+                        request ->
+                                completedFuture(request)
+                                        .thenApplyAsync(
+                                                at -> LogPreviews.readLocal(log, committedEnd, at),
+                                                host.disk()),
+                        host.environment());
     }
 
-    /**
-     * May block on the disk.
-     *
-     * @param unclaimed whether the topic has jobs that must stay even if no group reads them
-     */
-    List<Hold> of(PartitionLog log, long committedEnd, HoldPolicy policy, boolean unclaimed) {
-        TopicIdPartition id = log.partition();
-        Lookup lookup = lookups.get(id);
-        if (lookup == null || lookup.result().isDone()) {
-            Known before = lookup == null ? Known.NOTHING : lookup.result().join();
+    /** A record that is newer than the lookup may be a job that it has missed. */
+    private static Hold unchecked(long committedEnd) {
+        return new Hold(Hold.Kind.UNCHECKED, "", committedEnd);
+    }
+
+    /** May block on the disk. */
+    synchronized List<Hold> holds(TopicImage topic, HoldPolicy policy, long highWatermark) {
+        if (lookup.isDone()) {
+            List<Hold> before = lookup.join();
+            known = before;
+            committedEnd = highWatermark;
+            long releasedEnd = releasedEnd(topic, policy);
             lookup =
-                    new Lookup(
-                            before,
-                            ask(id, committedEnd).exceptionally(bug -> failed(bug, before)));
-            lookups.put(id, lookup);
+                    groups.readersOf(log.partition(), policy)
+                            .thenCompose(
+                                    readers ->
+                                            ask(
+                                                    readers,
+                                                    firstUnclaimed(
+                                                            topic, readers, policy, releasedEnd)))
+                            .exceptionally(
+                                    Bugs.orElse(
+                                            "Failed to find the queues of a partition", before));
         }
-        Known known = lookup.result().getNow(lookup.before());
-        if (known.holds().isEmpty()) {
-            return List.of(
-                    unclaimed && known.committedEnd() > 0
-                            ? new Hold(Hold.Kind.UNCLAIMED_JOBS, "", 0)
-                            : new Hold(Hold.Kind.UNCHECKED, "", known.committedEnd()));
-        }
-        long overdueEnd = policy.strict() ? 0 : olderEnd(log, policy.millis());
-        return known.holds().stream()
-                .map(hold -> overdueEnd > 0 ? hold.notBefore(overdueEnd) : hold)
+        long overdueEnd = policy.strict() ? 0 : olderEnd(policy.millis());
+        return lookup.getNow(known).stream()
+                .map(
+                        hold ->
+                                overdueEnd > 0 && hold.kind() == Hold.Kind.SHARE_GROUP
+                                        ? hold.notBefore(overdueEnd)
+                                        : hold)
                 .toList();
     }
 
-    private static Known failed(Throwable failure, Known before) {
-        Bugs.reportIfBug("Failed to find the queues of a partition", failure);
-        return before;
+    private long releasedEnd(TopicImage topic, HoldPolicy policy) {
+        try {
+            return policy.releasedEnd(
+                    topic,
+                    log.partition().partition(),
+                    epoch -> log.endOffsetForEpoch(epoch).endOffset());
+        } catch (RejectedException unreadable) {
+            return 0;
+        }
     }
 
-    private CompletableFuture<Known> ask(TopicIdPartition id, long committedEnd) {
-        return groups.find()
-                .thenCompose(
-                        lookup -> {
-                            List<CompletableFuture<Hold>> holds = new ArrayList<>();
-                            for (Group group : lookup.holdersOf(id.topicId())) {
-                                if (!group.isCurrent() || group.starts().containsKey(id)) {
-                                    holds.add(
-                                            firstNeeded(group, id, committedEnd)
-                                                    .thenApply(
-                                                            offset ->
-                                                                    new Hold(
-                                                                            Hold.Kind.SHARE_GROUP,
-                                                                            group.id(),
-                                                                            offset)));
-                                }
-                            }
-                            return CompletableFuture.allOf(holds.toArray(CompletableFuture[]::new))
-                                    .thenApply(
-                                            done ->
-                                                    new Known(
-                                                            committedEnd,
-                                                            holds.stream()
-                                                                    .map(CompletableFuture::join)
-                                                                    .toList()));
-                        });
+    private CompletableFuture<List<Hold>> ask(
+            Readers readers, CompletableFuture<Long> firstUnclaimed) {
+        List<CompletableFuture<Hold>> holds = new ArrayList<>();
+        for (Group group : readers.groups()) {
+            holds.add(hold(Hold.Kind.SHARE_GROUP, group.id(), firstUnfinished(group)));
+        }
+        holds.add(hold(Hold.Kind.UNCLAIMED_JOBS, "", firstUnclaimed));
+        holds.add(completedFuture(unchecked(committedEnd)));
+        return HoldingGroups.all(holds.stream());
     }
 
-    private CompletableFuture<Long> firstNeeded(
-            Group group, TopicIdPartition id, long committedEnd) {
+    private static CompletableFuture<Hold> hold(
+            Hold.Kind kind, String name, CompletableFuture<Long> offset) {
+        return offset.exceptionally(unavailable -> Hold.UNKNOWN)
+                .thenApply(at -> new Hold(kind, name, at));
+    }
+
+    private CompletableFuture<Long> firstUnclaimed(
+            TopicImage topic, Readers readers, HoldPolicy policy, long releasedEnd) {
+        if (readers.groups().isEmpty()
+                && policy.awaitsGroups(topic, readers.lookup().image(), clock.epochMillis())) {
+            return completedFuture(0L);
+        }
+        return policy.keepsUnclaimed(topic) && policy.stored().isPresent()
+                ? unclaimed.firstOffset(
+                        releasedEnd, readers.unclaimedEnd(committedEnd), UnclaimedJobs.Scope.ALL)
+                : completedFuture(Hold.NO_RECORD);
+    }
+
+    private CompletableFuture<Long> firstUnfinished(Group group) {
         if (!group.isCurrent()) {
             return completedFuture(Hold.UNKNOWN);
         }
+        TopicIdPartition id = log.partition();
         long beforeFirstFetch = groups.rules(group.id()).readsEarlierRecords() ? 0 : committedEnd;
         return directory
                 .startOffset(new ShareKey(group.id(), id), requireNonNull(group.starts().get(id)))
-                .thenApply(offset -> offset >= 0 ? offset : beforeFirstFetch)
-                .exceptionally(unavailable -> Hold.UNKNOWN);
+                .thenApply(offset -> offset >= 0 ? offset : beforeFirstFetch);
     }
 
     /** The end of the first segments that are older than the longest hold. */
-    private long olderEnd(PartitionLog log, long holdMillis) {
+    private long olderEnd(long holdMillis) {
         try {
             List<SegmentFacts> segments = log.tiering().segments();
             int count =
@@ -134,9 +154,5 @@ final class CompactionHolds {
         } catch (RejectedException unreadable) {
             return 0;
         }
-    }
-
-    void forgetDeleted(MetadataImage image) {
-        lookups.keySet().removeIf(id -> image.topic(id.topicId()).isEmpty());
     }
 }

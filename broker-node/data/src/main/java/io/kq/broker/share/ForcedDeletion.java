@@ -1,5 +1,6 @@
 package io.kq.broker.share;
 
+import io.kq.broker.share.RetentionHolds.Expiry;
 import java.time.Duration;
 
 /**

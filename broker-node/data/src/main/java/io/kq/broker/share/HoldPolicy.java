@@ -1,5 +1,6 @@
 package io.kq.broker.share;
 
+import io.kq.broker.partition.PartitionLeader;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.ChangedDefault;
@@ -8,6 +9,7 @@ import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToLongFunction;
 
 /**
  * How one topic holds jobs, according to its configs and its cluster. Pure.
@@ -49,18 +51,45 @@ public record HoldPolicy(
                 copied.isPresent());
     }
 
-    static String storedText(TopicImage topic) {
+    public static String storedText(TopicImage topic) {
         return topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
     }
 
     /** A restored cluster keeps the ids of its topics, but has its own creation time. */
-    static String origin(TopicImage topic, MetadataImage image) {
+    public static String origin(TopicImage topic, MetadataImage image) {
         return topic.id() + "@" + image.cluster().createdAtMillis();
     }
 
     /** The share groups that the topic names as its holders. */
     List<String> groups() {
         return stored.map(JobHolders::groups).orElse(List.of());
+    }
+
+    /**
+     * The offset before which an operator has given up a partition's unclaimed jobs. A writable
+     * copy ignores its original's, because it may have ended earlier and reused those offsets.
+     *
+     * @param endOfEpoch where a leader epoch ends in the log; may block
+     */
+    long releasedEnd(TopicImage topic, int partition, IntToLongFunction endOfEpoch) {
+        JobHolders.Release release = stored.map(one -> one.released().get(partition)).orElse(null);
+        if (release == null) {
+            return 0;
+        }
+        if (inherited) {
+            return topic.isReadOnly() ? release.offset() : 0;
+        }
+        return Math.min(release.offset(), endOfEpoch.applyAsLong(release.leaderEpoch()));
+    }
+
+    /** The same in a leader's log, and at least its start offset. May block. */
+    long releasedEnd(TopicImage topic, PartitionLeader leader) {
+        return Math.max(
+                leader.reads().logStartOffset(),
+                releasedEnd(
+                        topic,
+                        leader.partition().partition(),
+                        epoch -> leader.reads().endOfEpoch(epoch).endOffset()));
     }
 
     /**

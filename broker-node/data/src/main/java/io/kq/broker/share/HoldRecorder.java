@@ -70,10 +70,18 @@ final class HoldRecorder {
     }
 
     void recordAll() {
-        var unused =
-                groups.find()
-                        .thenCompose(this::store)
-                        .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
+        inBackground(groups.find().thenCompose(this::store));
+    }
+
+    /** Records at once what a check of a topic's expired records has found. */
+    void update(UUID topicId, Lookup lookup) {
+        inBackground(
+                completedFuture(topicId)
+                        .thenCompose(id -> store(id, lookup, unrecorded.contains(id))));
+    }
+
+    private static void inBackground(CompletableFuture<Void> write) {
+        var unused = write.exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
     }
 
     /** Completes when the topics of a group with delays name it. */
@@ -104,51 +112,35 @@ final class HoldRecorder {
     }
 
     private CompletableFuture<Void> store(Lookup lookup) {
-        MetadataImage image = lookup.image();
         MetadataImage latest = metadata.get();
         unrecorded.removeIf(
                 id ->
-                        latest.topic(id).isEmpty()
-                                || image.topic(id)
-                                        .map(HoldPolicy::storedText)
-                                        .filter(JobHolders::isHeld)
-                                        .isPresent());
+                        latest.topic(id)
+                                .map(HoldPolicy::storedText)
+                                .map(JobHolders::isHeld)
+                                .orElse(true));
         return CompletableFuture.allOf(
-                image.topics().values().stream()
+                lookup.image().topics().values().stream()
                         .map(topic -> store(topic.id(), lookup, unrecorded.contains(topic.id())))
                         .toArray(CompletableFuture[]::new));
     }
 
-    /** Records at once what a check of a topic's expired records has found. */
-    void update(UUID topicId, Lookup lookup) {
-        var unused =
-                completedFuture(topicId)
-                        .thenCompose(id -> store(id, lookup, unrecorded.contains(id)))
-                        .exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
-    }
-
     private CompletableFuture<Void> store(UUID topicId, Lookup lookup, boolean scheduled) {
         TopicImage topic = lookup.image().topic(topicId).orElse(null);
-        if (topic == null) {
+        // A value that was stored during the lookup may rest on newer responses.
+        Optional<String> latest = metadata.get().topic(topicId).map(HoldPolicy::storedText);
+        if (topic == null
+                || !isSupported(lookup.image())
+                || !latest.equals(Optional.of(HoldPolicy.storedText(topic)))) {
             return completedFuture(null);
         }
         Map<String, Optional<String>> changes =
                 changes(topic, lookup, scheduled, setting.getAsLong(), clock.epochMillis());
-        // A value that was stored during the lookup may rest on newer responses.
-        Optional<String> latest = metadata.get().topic(topic.id()).map(HoldPolicy::storedText);
-        if (!isSupported(lookup.image())
-                || changes.isEmpty()
-                || !latest.equals(Optional.of(HoldPolicy.storedText(topic)))) {
-            return completedFuture(null);
-        }
-        return directory
-                .configure(new AlterTopicConfigs(topic.name(), changes, false))
-                .thenRun(
-                        () -> {
-                            if (scheduled) {
-                                unrecorded.remove(topic.id());
-                            }
-                        });
+        return changes.isEmpty()
+                ? completedFuture(null)
+                : directory
+                        .configure(new AlterTopicConfigs(topic.name(), changes, false))
+                        .thenRun(() -> {});
     }
 
     /**
@@ -172,22 +164,23 @@ final class HoldRecorder {
             return Map.of();
         }
 
-        // In the original, a holder that no longer reads the topic has had its offsets deleted.
-        boolean unclaimed =
-                scheduled
-                        || (policy.stored().isPresent()
-                                && (policy.inherited() || policy.groups().isEmpty()));
-        if (holders.isEmpty() && !unclaimed && policy.stored().isEmpty()) {
+        if (holders.isEmpty() && !scheduled && policy.stored().isEmpty()) {
             return Map.of();
         }
+        // The recorded hold never falls, or nodes with different settings would overwrite each
+        // other.
         String value =
-                holders.isEmpty() && !unclaimed
-                        ? JobHolders.RELEASED
-                        : new JobHolders(
-                                        HoldPolicy.origin(topic, lookup.image()),
-                                        recordedMillis(policy),
-                                        holders.stream().map(Group::id).toList())
-                                .format();
+                new JobHolders(
+                                HoldPolicy.origin(topic, lookup.image()),
+                                Math.max(
+                                        policy.millis(),
+                                        policy.stored().map(JobHolders::holdMillis).orElse(0L)),
+                                holders.stream().map(Group::id).toList(),
+                                policy.stored()
+                                        .filter(any -> !policy.inherited())
+                                        .map(JobHolders::released)
+                                        .orElse(Map.of()))
+                        .format();
         if (value.equals(HoldPolicy.storedText(topic))) {
             return Map.of();
         }
@@ -200,12 +193,5 @@ final class HoldRecorder {
                     Optional.of(Long.toString(policy.millis())));
         }
         return changes;
-    }
-
-    /**
-     * It never falls, so that nodes with different settings do not overwrite each other for ever.
-     */
-    private static long recordedMillis(HoldPolicy policy) {
-        return Math.max(policy.millis(), policy.stored().map(JobHolders::holdMillis).orElse(0L));
     }
 }

@@ -1,7 +1,13 @@
 package io.kq.broker.share;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.partition.core.share.ShareSnapshot.Skipped;
+import io.kq.broker.share.codec.SnapshotCodec;
+import io.kq.broker.share.state.ShareKey;
+import io.kq.broker.share.state.ShareStates;
+import io.kq.broker.share.state.StateCommand;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.GroupConfigsImage;
 import io.kq.metadata.image.MetadataImage;
@@ -10,7 +16,6 @@ import io.kq.metadata.record.Capability;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.runtime.Bugs;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +25,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Asks the coordinators which partitions the share groups with holds read. Those groups set a
@@ -84,10 +91,26 @@ final class HoldingGroups {
         }
     }
 
+    /**
+     * The groups that hold one partition, or may.
+     *
+     * @param claimedFrom a group that has responded delivers the scheduled jobs from this offset on
+     */
+    record Readers(Lookup lookup, List<Group> groups, long claimedFrom) {
+
+        /**
+         * Where a search for unclaimed jobs ends. A group that has not responded holds them all.
+         */
+        long unclaimedEnd(long end) {
+            return groups.stream().allMatch(Group::isCurrent) ? Math.min(end, claimedFrom) : 0;
+        }
+    }
+
     private record Configured(GroupConfigsImage configs, List<String> ids) {}
 
     private final Supplier<MetadataImage> metadata;
     private final Function<String, GroupRules> rules;
+    private final ShareStates states;
     private final QueueHolds.Directory directory;
     private final Map<String, Map<TopicIdPartition, ShareStart>> responses =
             new ConcurrentHashMap<>();
@@ -102,10 +125,11 @@ final class HoldingGroups {
 
     HoldingGroups(
             Supplier<MetadataImage> metadata,
-            Function<String, GroupRules> rules,
+            SharePartitions.Host host,
             QueueHolds.Directory directory) {
         this.metadata = metadata;
-        this.rules = rules;
+        this.rules = host.groups();
+        this.states = host.environment().states();
         this.directory = directory;
     }
 
@@ -134,6 +158,65 @@ final class HoldingGroups {
             configured = known;
         }
         return known.ids();
+    }
+
+    /**
+     * Ask for the groups' start offsets only after this. A group that starts in between is then
+     * found there, and its jobs also count as unclaimed.
+     */
+    CompletableFuture<Readers> readersOf(TopicIdPartition id, HoldPolicy policy) {
+        return find().thenCompose(
+                        lookup -> {
+                            List<Group> readers =
+                                    lookup.holdersOf(id.topicId()).stream()
+                                            .filter(
+                                                    group ->
+                                                            !group.isCurrent()
+                                                                    || group.starts()
+                                                                            .containsKey(id))
+                                            .toList();
+                            return all(readers.stream()
+                                            .filter(Group::isCurrent)
+                                            .map(group -> claimedFrom(group, id, policy)))
+                                    .thenApply(
+                                            offsets ->
+                                                    new Readers(
+                                                            lookup,
+                                                            readers,
+                                                            offsets.stream()
+                                                                    .reduce(
+                                                                            Long.MAX_VALUE,
+                                                                            Math::min)));
+                        });
+    }
+
+    /** An offset that an operator has set claims all jobs, and so gives up those before it. */
+    private CompletableFuture<Long> claimedFrom(
+            Group group, TopicIdPartition id, HoldPolicy policy) {
+        ShareStart start = requireNonNull(group.starts().get(id));
+        if (!policy.strict() || start.offset() != ShareStart.BY_CONFIG) {
+            return completedFuture(0L);
+        }
+        boolean earliest =
+                rules(group.id()).config().offsetReset().kind() == OffsetReset.Kind.EARLIEST;
+        return completedFuture(StateCommand.read(new ShareKey(group.id(), id)))
+                .thenCompose(states::apply)
+                .thenApply(
+                        stored -> {
+                            if (!stored.isStarted()
+                                    || stored.owner().stateEpoch() < start.stateEpoch()) {
+                                return earliest ? 0 : Long.MAX_VALUE;
+                            }
+                            Skipped skipped = SnapshotCodec.snapshot(stored.snapshot()).skipped();
+                            return skipped.exceptJobs() ? 0 : skipped.endOffset();
+                        })
+                .exceptionally(unavailable -> Long.MAX_VALUE);
+    }
+
+    static <T> CompletableFuture<List<T>> all(Stream<CompletableFuture<T>> futures) {
+        List<CompletableFuture<T>> started = futures.toList();
+        return CompletableFuture.allOf(started.toArray(CompletableFuture[]::new))
+                .thenApply(done -> started.stream().map(CompletableFuture::join).toList());
     }
 
     /** Includes every change before the call. All calls during one lookup share the next. */
@@ -167,16 +250,18 @@ final class HoldingGroups {
         ids.addAll(named);
         responses.keySet().retainAll(ids);
         boolean recording = image.cluster().supports(Capability.RECORDED_JOB_HOLDS);
-        List<CompletableFuture<Group>> all = new ArrayList<>();
-        for (String id : ids) {
-            boolean recorded = recording && (named.contains(id) || responses.containsKey(id));
-            all.add(ask(id, delaying.contains(id), recorded ? Knowledge.RECORDED : Knowledge.NONE));
-        }
-        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                new Lookup(
-                                        image, all.stream().map(CompletableFuture::join).toList()));
+        Predicate<String> recorded =
+                id -> recording && (named.contains(id) || responses.containsKey(id));
+        return all(ids.stream()
+                        .map(
+                                id ->
+                                        ask(
+                                                id,
+                                                delaying.contains(id),
+                                                recorded.test(id)
+                                                        ? Knowledge.RECORDED
+                                                        : Knowledge.NONE)))
+                .thenApply(found -> new Lookup(image, found));
     }
 
     private CompletableFuture<Group> ask(String id, boolean delays, Knowledge onFailure) {

@@ -6,6 +6,7 @@ import io.kq.broker.fetch.BatchScan;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.core.share.Preview;
 import io.kq.broker.share.codec.DeferredCodec;
+import io.kq.log.PartitionLog;
 import io.kq.log.compaction.BatchLook;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
@@ -52,37 +53,59 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
      * @throws RejectedException the log cannot be read now
      */
     Preview readNow(Preview.Request request) {
-        long start = request.offset();
-        int bytesMax = Math.max(READ_BYTES_MIN, request.entriesMax() * BYTES_PER_ENTRY);
-        List<Preview.Entry> entries = new ArrayList<>();
-        long end = Math.max(start, logStartOffset());
+        long from = Math.max(request.offset(), logStartOffset());
         try (BatchScan scan =
-                BatchScan.read(leader.readReplica(), end, group.isolation(), bytesMax)) {
-            if (scan.headers().isEmpty()) {
-                return new Preview(start, end, entries);
-            }
-            try (BatchCopy copy = BatchCopy.of(scan)) {
-                int position = 0;
-                for (RecordBatchHeader header : scan.headers()) {
-                    if (!header.isControl() && header.recordCount() > 0) {
-                        ByteBuffer batch = copy.bytes().slice(position, header.sizeBytes());
-                        entries.addAll(
-                                decode(batch, header, end, request.entriesMax() - entries.size()));
-                    }
-                    if (entries.size() == request.entriesMax()) {
-                        return new Preview(
-                                start, entries.get(entries.size() - 1).offset() + 1, entries);
-                    }
-                    position += header.sizeBytes();
-                    end = header.nextOffset();
-                }
-            }
-            return new Preview(start, end, entries);
+                BatchScan.read(leader.readReplica(), from, group.isolation(), bytesMax(request))) {
+            return preview(request, from, scan);
         } catch (IOException e) {
-            throw new RejectedException(
-                    ErrorCode.STORAGE_FAULT,
-                    leader.partition() + " cannot be read: " + e.getMessage());
+            throw unreadable(leader.partition(), e);
         }
+    }
+
+    /** The same for the local log of any replica. */
+    static Preview readLocal(PartitionLog log, long committedEnd, Preview.Request request) {
+        long from = Math.max(request.offset(), log.logStartOffset());
+        try (BatchScan scan = BatchScan.of(log.read(from, committedEnd, bytesMax(request)))) {
+            return preview(request, scan.headers().isEmpty() ? committedEnd : from, scan);
+        } catch (IOException e) {
+            throw unreadable(log.partition(), e);
+        }
+    }
+
+    private static int bytesMax(Preview.Request request) {
+        return Math.max(READ_BYTES_MIN, request.entriesMax() * BYTES_PER_ENTRY);
+    }
+
+    private static RejectedException unreadable(Object partition, IOException cause) {
+        return new RejectedException(
+                ErrorCode.STORAGE_FAULT, partition + " cannot be read: " + cause.getMessage());
+    }
+
+    private static Preview preview(Preview.Request request, long from, BatchScan scan)
+            throws IOException {
+        long start = request.offset();
+        long end = from;
+        List<Preview.Entry> entries = new ArrayList<>();
+        if (scan.headers().isEmpty()) {
+            return new Preview(start, end, entries);
+        }
+        try (BatchCopy copy = BatchCopy.of(scan)) {
+            int position = 0;
+            for (RecordBatchHeader header : scan.headers()) {
+                if (!header.isControl() && header.recordCount() > 0) {
+                    ByteBuffer batch = copy.bytes().slice(position, header.sizeBytes());
+                    entries.addAll(
+                            decode(batch, header, end, request.entriesMax() - entries.size()));
+                }
+                if (entries.size() == request.entriesMax()) {
+                    return new Preview(
+                            start, entries.get(entries.size() - 1).offset() + 1, entries);
+                }
+                position += header.sizeBytes();
+                end = header.nextOffset();
+            }
+        }
+        return new Preview(start, end, entries);
     }
 
     private static List<Preview.Entry> decode(

@@ -6,15 +6,17 @@ import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.Holder;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.TopicSettings;
+import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.share.HoldingGroups.Group;
+import io.kq.broker.share.RetentionHolds.Expiry;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.BatchValidator;
 import io.kq.log.PartitionLog;
-import io.kq.log.producer.ProducerState;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -23,7 +25,6 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.record.BatchBytes;
-import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.runtime.Bugs;
 import java.time.Duration;
 import java.util.HashMap;
@@ -71,13 +72,24 @@ public final class QueueHolds implements Holder {
     /** A partition that rejects writes, and the check that found it full. */
     private record Full(Hold hold, Map<String, String> configs, Expiry expiry) {}
 
+    /** A leader change can truncate the log, which voids what was found in it. */
+    private record Replica(PartitionLog log, int leaderEpoch) {
+
+        static Replica of(PartitionLog log, MetadataImage image) {
+            return new Replica(
+                    log,
+                    image.partition(log.partition()).map(PartitionImage::leaderEpoch).orElse(-1));
+        }
+    }
+
     private final SharePartitions partitions;
     private final Supplier<MetadataImage> metadata;
     private final LongSupplier setting;
     private final ShareEnvironment environment;
     private final HoldingGroups groups;
     private final HoldRecorder recorder;
-    private final CompactionHolds compaction;
+    private final Directory directory;
+    private final Map<Replica, CompactionHolds> compacting = new ConcurrentHashMap<>();
 
     /** Of the partitions that have expired records. */
     private final Map<PartitionLeader, RetentionHolds> expiring = new ConcurrentHashMap<>();
@@ -95,9 +107,39 @@ public final class QueueHolds implements Holder {
         this.metadata = metadata;
         this.setting = setting;
         this.environment = partitions.host().environment();
-        this.groups = new HoldingGroups(metadata, partitions.host().groups(), directory);
+        this.groups = new HoldingGroups(metadata, partitions.host(), directory);
         this.recorder = new HoldRecorder(groups, directory, metadata, setting, environment.clock());
-        this.compaction = new CompactionHolds(groups, directory, environment.clock());
+        this.directory = directory;
+        partitions.useFirstSnapshots(this::firstSnapshot);
+    }
+
+    /**
+     * A group with delays that would start behind unclaimed jobs starts before them instead, and
+     * skips only the other records. Any other group records that it has not claimed them.
+     */
+    private CompletableFuture<ShareSnapshot> firstSnapshot(
+            long offset, ShareKey key, PartitionLeader leader) {
+        int epoch = leader.leaderEpoch();
+        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
+        HoldPolicy policy = topic == null ? HoldPolicy.OFF : policyOf(topic);
+        long from =
+                topic != null && policy.stored().isPresent() && policy.keepsUnclaimed(topic)
+                        ? policy.releasedEnd(topic, leader)
+                        : offset;
+        if (from >= offset) {
+            return completedFuture(ShareSnapshot.startingAt(offset, epoch));
+        }
+        CompletableFuture<Boolean> claims =
+                groups.rules(key.groupId()).delays()
+                        ? groups.readersOf(key.partition(), policy)
+                                .thenApply(readers -> readers.claimedFrom() > from)
+                        : completedFuture(false);
+        return claims.thenApply(
+                jobs ->
+                        ShareSnapshot.startingAt(
+                                jobs ? from : offset,
+                                epoch,
+                                new ShareSnapshot.Skipped(offset, jobs)));
     }
 
     private HoldPolicy policyOf(TopicImage topic) {
@@ -112,7 +154,8 @@ public final class QueueHolds implements Holder {
     @Override
     public void admit(PartitionLeader leader, BatchBytes batch) {
         Full state = full.get(leader);
-        if (state != null && !isRetry(leader.log(), batch.header())) {
+        // The log acknowledges a batch that it already has. A rejection would report it as lost.
+        if (state != null && !leader.log().hasBatch(batch.header())) {
             throw rejection(leader.partition(), state.hold());
         }
     }
@@ -160,16 +203,6 @@ public final class QueueHolds implements Holder {
                                             + " share.retention.holders, which failed: "
                                             + Failures.rejection(failure).getMessage());
                         });
-    }
-
-    /** The log acknowledges a batch that it already has. A rejection would report it as lost. */
-    private static boolean isRetry(PartitionLog log, RecordBatchHeader header) {
-        ProducerState producer =
-                header.producerId() < 0 ? null : log.producers().get(header.producerId());
-        return producer != null
-                && producer.epoch() == header.producerEpoch()
-                && producer.lastBatches().stream()
-                        .anyMatch(stored -> stored.lastSequence() == header.lastSequence());
     }
 
     /** Names no group, because a producer need not be allowed to describe it. */
@@ -296,12 +329,15 @@ public final class QueueHolds implements Holder {
             return List.of();
         }
         HoldPolicy policy = policyOf(topic);
-        boolean unclaimed =
-                policy.awaitsGroups(topic, image, environment.clock().epochMillis())
-                        || (policy.keepsUnclaimed(topic) && recorder.hasJobs(topic));
         return policy.millis() == 0 && !policy.strict()
                 ? List.of()
-                : compaction.of(log, committedEnd, policy, unclaimed);
+                : compacting
+                        .computeIfAbsent(
+                                Replica.of(log, image),
+                                first ->
+                                        new CompactionHolds(
+                                                log, groups, directory, partitions.host()))
+                        .holds(topic, policy, committedEnd);
     }
 
     /** For the topic's producers, from any node. */
@@ -347,7 +383,13 @@ public final class QueueHolds implements Holder {
     /** Forgets deleted topics and ended leader epochs, and updates what the topics record. */
     public void cleanUp() {
         expiring.keySet().removeIf(leader -> !leader.isLeading());
-        compaction.forgetDeleted(metadata.get());
+        MetadataImage image = metadata.get();
+        compacting
+                .keySet()
+                .removeIf(
+                        replica ->
+                                replica.leaderEpoch() < 0
+                                        || !replica.equals(Replica.of(replica.log(), image)));
         recorder.recordAll();
     }
 }

@@ -6,15 +6,16 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.HoldingGroups.Group;
+import io.kq.broker.share.HoldingGroups.Readers;
+import io.kq.broker.share.UnclaimedJobs.Scope;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.metadata.group.ShareStart;
-import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.runtime.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +28,15 @@ final class RetentionHolds {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionHolds.class);
 
+    /**
+     * What retention would delete of a partition.
+     *
+     * @param end the log start offset without the hold on jobs
+     * @param forcedEnd the records before it exceed the size limit or the longest hold
+     * @param oversizeEnd the records before it exceed the size limit
+     */
+    record Expiry(long end, long forcedEnd, long oversizeEnd) {}
+
     /** {@code saves}: whether dead letters will free the records that are at a limit. */
     private record Claim(Hold hold, boolean saves) {}
 
@@ -37,9 +47,7 @@ final class RetentionHolds {
     private final Clock clock;
     private final ForcedDeletion deletion = new ForcedDeletion();
 
-    /** No record before it is an unclaimed job. */
-    private volatile long searchedEnd;
-
+    private final UnclaimedJobs unclaimed;
     private volatile @Nullable Hold overSizeLimit;
 
     RetentionHolds(
@@ -52,6 +60,10 @@ final class RetentionHolds {
         this.groups = groups;
         this.recorder = recorder;
         this.clock = partitions.host().environment().clock();
+        this.unclaimed =
+                new UnclaimedJobs(
+                        new LogPreviews(leader, groups.rules(""), partitions.host().disk())::read,
+                        partitions.host().environment());
     }
 
     /** The hold that kept the partition above {@code retention.bytes} at the last check. */
@@ -61,116 +73,101 @@ final class RetentionHolds {
 
     /** Never fails: a holder that cannot be asked has an unknown offset. */
     CompletableFuture<List<Hold>> check(TopicImage topic, HoldPolicy policy, Expiry expiry) {
-        return groups.find()
+        return groups.readersOf(leader.log().partition(), policy)
                 .thenCompose(
-                        lookup -> {
-                            recorder.update(topic.id(), lookup);
-                            List<CompletableFuture<Claim>> claims = new ArrayList<>();
-                            for (Group group : lookup.holdersOf(topic.id())) {
-                                if (!group.isCurrent()
-                                        || group.starts().containsKey(leader.log().partition())) {
-                                    claims.add(claimOf(group, policy, expiry));
-                                }
-                            }
-                            if (claims.isEmpty()) {
-                                claims.add(unclaimed(topic, lookup.image(), policy, expiry));
-                            }
-                            return CompletableFuture.allOf(claims.toArray(CompletableFuture[]::new))
-                                    .thenApply(
-                                            done ->
-                                                    claims.stream()
-                                                            .map(CompletableFuture::join)
-                                                            .toList());
+                        readers -> {
+                            recorder.update(topic.id(), readers.lookup());
+                            return HoldingGroups.all(
+                                    Stream.concat(
+                                            readers.groups().stream()
+                                                    .map(group -> claimOf(group, policy, expiry)),
+                                            Stream.of(
+                                                    claim(
+                                                            Hold.Kind.UNCLAIMED_JOBS,
+                                                            "",
+                                                            false,
+                                                            firstUnclaimed(
+                                                                    topic, readers, policy,
+                                                                    expiry)))));
                         })
                 .thenApply(claims -> atLimits(claims, policy, expiry));
     }
 
+    /** An unknown offset may become known, so it does not stop the producers at once. */
+    private CompletableFuture<Claim> claim(
+            Hold.Kind kind, String name, boolean saves, CompletableFuture<Long> offset) {
+        return offset.exceptionally(
+                        failure -> {
+                            LOG.warn(
+                                    "Failed to find out whether a queue needs expired records,"
+                                            + " keeping them partition={} group={} reason={}",
+                                    leader.partition(),
+                                    name,
+                                    Failures.rejection(failure).getMessage());
+                            return Hold.UNKNOWN;
+                        })
+                .thenApply(at -> new Claim(new Hold(kind, name, at), saves || at == Hold.UNKNOWN));
+    }
+
     private CompletableFuture<Claim> claimOf(Group group, HoldPolicy policy, Expiry expiry) {
-        Claim unknown = new Claim(new Hold(Hold.Kind.SHARE_GROUP, group.id(), Hold.UNKNOWN), true);
-        if (!group.isCurrent()) {
-            return completedFuture(unknown);
-        }
+        ShareGroupConfig config = groups.rules(group.id()).config();
+        boolean saves =
+                policy.strict() ? config.copiesDeadLetters() : config.deadLetters().isPresent();
+        return claim(
+                Hold.Kind.SHARE_GROUP,
+                group.id(),
+                saves,
+                group.isCurrent()
+                        ? firstUnfinished(group, saves ? expiry.forcedEnd() : 0)
+                        : completedFuture(Hold.UNKNOWN));
+    }
+
+    private CompletableFuture<Long> firstUnfinished(Group group, long deadLetterEnd) {
         ShareKey key = new ShareKey(group.id(), leader.log().partition());
         ShareStart start = requireNonNull(group.starts().get(key.partition()));
-        GroupRules rules = groups.rules(group.id());
-        boolean saves =
-                policy.strict()
-                        ? rules.config().copiesDeadLetters()
-                        : rules.config().deadLetters().isPresent();
         return completedFuture(start)
                 .thenCompose(at -> partitions.describe(key, leader, at))
                 .thenCompose(
                         backlog ->
-                                backlog.startOffset() < 0 && !rules.readsEarlierRecords()
+                                backlog.startOffset() < 0
+                                                && !groups.rules(group.id()).readsEarlierRecords()
                                         ? completedFuture(Hold.NO_RECORD)
                                         : partitions
                                                 .open(key, leader, start, -1)
-                                                .thenCompose(
-                                                        share ->
-                                                                share.hold(
-                                                                        saves
-                                                                                ? expiry.forcedEnd()
-                                                                                : 0)))
-                .thenApply(
-                        offset ->
-                                new Claim(
-                                        new Hold(Hold.Kind.SHARE_GROUP, group.id(), offset), saves))
-                .exceptionally(failure -> failed(unknown, failure));
+                                                .thenCompose(share -> share.hold(deadLetterEnd)));
     }
 
-    private Claim failed(Claim unknown, Throwable failure) {
-        LOG.warn(
-                "Failed to find out whether a queue needs expired records, keeping them"
-                        + " partition={} group={} reason={}",
-                leader.partition(),
-                unknown.hold().name(),
-                Failures.rejection(failure).getMessage());
-        return unknown;
-    }
-
-    /** Completes with the claim of the jobs that no group reads yet. */
-    private CompletableFuture<Claim> unclaimed(
-            TopicImage topic, MetadataImage image, HoldPolicy policy, Expiry expiry) {
-        long logStart = leader.reads().logStartOffset();
-        if (policy.awaitsGroups(topic, image, clock.epochMillis())) {
-            return completedFuture(unclaimedFrom(logStart));
+    private CompletableFuture<Long> firstUnclaimed(
+            TopicImage topic, Readers readers, HoldPolicy policy, Expiry expiry) {
+        if (readers.groups().isEmpty()
+                && policy.awaitsGroups(topic, readers.lookup().image(), clock.epochMillis())) {
+            return completedFuture(leader.reads().logStartOffset());
         }
+        long end = readers.unclaimedEnd(expiry.end());
         boolean hasJobs = recorder.hasJobs(topic);
         // Earlier releases did not search batches on append, and a copy may have their records.
         boolean mayHaveJobs =
-                HoldPolicy.storedText(topic).isEmpty()
-                        && groups.delaying().stream()
+                hasJobs
+                        || groups.delaying().stream()
                                 .anyMatch(id -> groups.rules(id).readsEarlierRecords());
-        if (!(hasJobs || mayHaveJobs) || QueueHolds.hasDeadLetters(topic)) {
-            return completedFuture(unclaimedFrom(Hold.NO_RECORD));
+        if (end == 0 || !mayHaveJobs || QueueHolds.hasDeadLetters(topic)) {
+            return completedFuture(Hold.NO_RECORD);
         }
 
-        long from = Math.max(searchedEnd, policy.strict() ? logStart : expiry.forcedEnd());
-        boolean strict = policy.keepsUnclaimed(topic) && hasJobs;
-        Previews log = new LogPreviews(leader, groups.rules(""), partitions.host().disk());
-        return new UnclaimedJobs(log, partitions.host().environment(), expiry.end(), strict)
-                .firstOffset(from, !hasJobs)
+        Scope scope =
+                !hasJobs ? Scope.SAMPLE : policy.keepsUnclaimed(topic) ? Scope.ALL : Scope.RECENT;
+        long overdueEnd = policy.strict() ? 0 : expiry.forcedEnd();
+        return completedFuture(topic)
+                .thenApplyAsync(
+                        current -> policy.releasedEnd(current, leader), partitions.host().disk())
+                .thenCompose(from -> unclaimed.firstOffset(Math.max(from, overdueEnd), end, scope))
                 .thenApply(
                         offset -> {
-                            if (hasJobs) {
-                                searchedEnd = offset;
-                            } else if (offset < expiry.end()) {
+                            if (offset != Hold.NO_RECORD) {
                                 recorder.onScheduledJob(topic);
                             }
-                            return unclaimedFrom(offset < expiry.end() ? offset : Hold.NO_RECORD);
-                        })
-                .exceptionally(
-                        failure ->
-                                failed(
-                                        new Claim(
-                                                new Hold(
-                                                        Hold.Kind.UNCLAIMED_JOBS, "", Hold.UNKNOWN),
-                                                true),
-                                        failure));
-    }
-
-    private static Claim unclaimedFrom(long offset) {
-        return new Claim(new Hold(Hold.Kind.UNCLAIMED_JOBS, "", offset), false);
+                            return offset;
+                        });
     }
 
     /** A strict policy stops the producers at the size limit. Any other gives the jobs up. */

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Loads one share partition. It claims the stored state, which fences earlier owners. It then
@@ -34,6 +35,7 @@ final class ShareLoader {
 
     private final ShareEnvironment environment;
     private final Executor disk;
+    private final SharePartitions.FirstSnapshots firstSnapshots;
     private final ShareKey key;
     private final ShareStart start;
     private final PartitionLeader leader;
@@ -50,15 +52,16 @@ final class ShareLoader {
     private volatile boolean mustExist;
 
     ShareLoader(
-            ShareEnvironment environment,
-            Executor disk,
+            SharePartitions.Host host,
+            SharePartitions.FirstSnapshots firstSnapshots,
             ShareKey key,
             ShareStart start,
             PartitionLeader leader,
             GroupRules group,
             long firstSeenEnd) {
-        this.environment = environment;
-        this.disk = disk;
+        this.environment = host.environment();
+        this.disk = host.disk();
+        this.firstSnapshots = firstSnapshots;
         this.key = key;
         this.start = start;
         this.leader = leader;
@@ -152,13 +155,15 @@ final class ShareLoader {
             throw new RejectedException(ErrorCode.FENCED_STATE_EPOCH, "It has been deleted.");
         }
         long grantedNanos = environment.clock().nanoTime();
-        ShareSnapshot snapshot =
-                stored.isStarted()
-                        ? SnapshotCodec.snapshot(stored.snapshot())
-                        : ShareSnapshot.startingAt(initialOffset(), leader.leaderEpoch());
-        ClaimedState claimed =
-                new ClaimedState(environment.states(), key, stored.owner(), snapshot, List.of());
-        return (stored.isStarted() ? withoutLostRecords(claimed) : claimed.store(Map.of()))
+        Function<ShareSnapshot, ClaimedState> claimed =
+                snapshot ->
+                        new ClaimedState(
+                                environment.states(), key, stored.owner(), snapshot, List.of());
+        return (stored.isStarted()
+                        ? withoutLostRecords(
+                                claimed.apply(SnapshotCodec.snapshot(stored.snapshot())))
+                        : firstSnapshot()
+                                .thenCompose(first -> claimed.apply(first).store(Map.of())))
                 .thenApply(
                         reconciled ->
                                 new ShareClaim(
@@ -179,20 +184,21 @@ final class ShareLoader {
         ShareSnapshot snapshot = claimed.snapshot();
         LeaderLog log = leader.reads();
         long sharedEnd =
-                log.divergence(snapshot.endOffset(), snapshot.leaderEpoch())
+                log.divergence(snapshot.coveredEnd(), snapshot.leaderEpoch())
                         .map(EpochEnd::endOffset)
                         .orElse(log.logEndOffset());
         return claimed.withPages(disk).thenCompose(whole -> whole.truncatedTo(sharedEnd));
     }
 
-    private long initialOffset() {
+    private CompletableFuture<ShareSnapshot> firstSnapshot() {
         LeaderLog log = leader.reads();
         long end = log.latestOffset();
-        long wanted =
-                start.offset() == ShareStart.BY_CONFIG
-                        ? byConfig(log, end)
-                        : givenOffset(log, start);
-        return Math.max(log.logStartOffset(), Math.min(wanted, end));
+        boolean byConfig = start.offset() == ShareStart.BY_CONFIG;
+        long wanted = byConfig ? byConfig(log, end) : givenOffset(log, start);
+        long offset = Math.max(log.logStartOffset(), Math.min(wanted, end));
+        return byConfig
+                ? firstSnapshots.at(offset, key, leader)
+                : completedFuture(ShareSnapshot.startingAt(offset, leader.leaderEpoch()));
     }
 
     /**

@@ -89,6 +89,12 @@ public final class SharePartitions {
         }
     }
 
+    /** Starts a group at the offset that {@code share.auto.offset.reset} chose. May block. */
+    @FunctionalInterface
+    interface FirstSnapshots {
+        CompletableFuture<ShareSnapshot> at(long offset, ShareKey key, PartitionLeader leader);
+    }
+
     private final Host host;
     private final AtomicLong responseCounter = new AtomicLong();
 
@@ -97,8 +103,16 @@ public final class SharePartitions {
 
     private volatile Consumer<UnsentRecords> nextOwners = unsent -> {};
 
+    private volatile FirstSnapshots firstSnapshots =
+            (offset, key, leader) ->
+                    completedFuture(ShareSnapshot.startingAt(offset, leader.leaderEpoch()));
+
     public SharePartitions(Host host) {
         this.host = host;
+    }
+
+    void useFirstSnapshots(FirstSnapshots withUnclaimedJobs) {
+        firstSnapshots = withUnclaimedJobs;
     }
 
     /**
@@ -163,8 +177,7 @@ public final class SharePartitions {
         }
         GroupRules group = host.groups().apply(key.groupId());
         ShareLoader loader =
-                new ShareLoader(
-                        host.environment(), host.disk(), key, start, leader, group, firstSeenEnd);
+                new ShareLoader(host, firstSnapshots, key, start, leader, group, firstSeenEnd);
         CompletableFuture<ShareClaim> claimed =
                 confirmed
                         ? loader.load()

@@ -3,21 +3,20 @@ package io.kq.broker.share;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
+import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.core.share.Preview;
-import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
- * Looks for scheduled jobs among the expired records of a partition that no group reads yet.
- *
- * @param end of the expired records
- * @param strict as {@link HoldPolicy#keepsUnclaimed}
+ * Searches one partition for scheduled jobs that no group has claimed. It reads a record without a
+ * job only once, so it serves one leader epoch. One search at a time; never blocks.
  */
-record UnclaimedJobs(Previews log, ShareEnvironment environment, long end, boolean strict) {
+final class UnclaimedJobs {
 
-    /** How long after its time a job waits for a group, unless the search is strict. */
+    /** How long after its time a job waits for a group, unless the search is for all jobs. */
     static final Duration WORKER_WAIT = Duration.ofDays(7);
 
     private static final int SAMPLE_READS = 16;
@@ -25,57 +24,79 @@ record UnclaimedJobs(Previews log, ShareEnvironment environment, long end, boole
     private static final Duration DOWNLOAD_POLL = Duration.ofMillis(100);
     private static final int DOWNLOAD_POLLS_MAX = 300;
 
-    /**
-     * Completes with the offset of the first job, or else with the end. Damaged records fail a
-     * strict search, and otherwise may go.
-     *
-     * @param sample whether to read only the first records, of a topic that is not known to have
-     *     jobs
-     */
-    CompletableFuture<Long> firstOffset(long from, boolean sample) {
-        return search(from, sample ? SAMPLE_READS : Integer.MAX_VALUE, DOWNLOAD_POLLS_MAX)
+    /** Which jobs a search finds. */
+    enum Scope {
+        /** All. A damaged record fails the search. */
+        ALL,
+        /** Those within {@link #WORKER_WAIT}. Damaged records may be deleted. */
+        RECENT,
+        /** The same among only the first records, of a topic that is not known to have jobs. */
+        SAMPLE
+    }
+
+    private final Function<Preview.Request, CompletableFuture<Preview>> log;
+    private final ShareEnvironment environment;
+    private volatile long searchedEnd;
+
+    UnclaimedJobs(
+            Function<Preview.Request, CompletableFuture<Preview>> log,
+            ShareEnvironment environment) {
+        this.log = log;
+        this.environment = environment;
+    }
+
+    /** Completes with the first job's offset in {@code [from, end)}, or {@link Hold#NO_RECORD}. */
+    CompletableFuture<Long> firstOffset(long from, long end, Scope scope) {
+        int reads = scope == Scope.SAMPLE ? SAMPLE_READS : Integer.MAX_VALUE;
+        return search(Math.max(from, searchedEnd), end, scope, reads, DOWNLOAD_POLLS_MAX)
                 .exceptionallyCompose(
                         failure ->
-                                !strict
+                                scope != Scope.ALL
                                                 && Failures.rejection(failure).code()
                                                         == ErrorCode.STORAGE_FAULT
                                         ? completedFuture(end)
-                                        : failedFuture(failure));
+                                        : failedFuture(failure))
+                .thenApply(
+                        offset -> {
+                            if (scope != Scope.SAMPLE) {
+                                searchedEnd = Math.max(searchedEnd, offset);
+                            }
+                            return offset < end ? offset : Hold.NO_RECORD;
+                        });
     }
 
-    /** A malformed time counts, because a group would turn that job into a dead letter. */
-    private boolean isJob(long deliverAtMillis) {
-        if (strict) {
-            return deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED;
-        }
+    private boolean isJob(Preview.Entry record, Scope scope) {
         long oldestMillis = environment.clock().epochMillis() - WORKER_WAIT.toMillis();
-        return deliverAtMillis > Math.max(0, oldestMillis);
+        return scope == Scope.ALL
+                ? record.isScheduled()
+                : record.deliverAtMillis() > Math.max(0, oldestMillis);
     }
 
-    private CompletableFuture<Long> search(long offset, int readsLeft, int pollsLeft) {
+    private CompletableFuture<Long> search(
+            long offset, long end, Scope scope, int readsLeft, int pollsLeft) {
         if (offset >= end || readsLeft == 0) {
             return completedFuture(end);
         }
         if (pollsLeft == 0) {
             return completedFuture(offset);
         }
-        return log.read(new Preview.Request(offset, ENTRIES_PER_READ))
+        return log.apply(new Preview.Request(offset, ENTRIES_PER_READ))
                 .thenCompose(
                         preview -> {
                             for (Preview.Entry record : preview.entries()) {
-                                if (isJob(record.deliverAtMillis())) {
+                                if (isJob(record, scope)) {
                                     return completedFuture(record.offset());
                                 }
                             }
                             if (preview.end() > offset) {
-                                return search(preview.end(), readsLeft - 1, pollsLeft);
+                                return search(preview.end(), end, scope, readsLeft - 1, pollsLeft);
                             }
                             CompletableFuture<Void> pause = new CompletableFuture<>();
                             environment
                                     .timers()
                                     .schedule(DOWNLOAD_POLL, () -> pause.complete(null));
                             return pause.thenCompose(
-                                    over -> search(offset, readsLeft, pollsLeft - 1));
+                                    over -> search(offset, end, scope, readsLeft, pollsLeft - 1));
                         });
     }
 }

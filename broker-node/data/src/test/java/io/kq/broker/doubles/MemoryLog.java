@@ -405,6 +405,11 @@ public final class MemoryLog implements PartitionLog {
     }
 
     @Override
+    public boolean hasBatch(RecordBatchHeader header) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Map<Long, ProducerState> producers() {
         throw new UnsupportedOperationException();
     }

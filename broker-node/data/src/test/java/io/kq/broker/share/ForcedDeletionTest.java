@@ -2,6 +2,7 @@ package io.kq.broker.share;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.broker.share.RetentionHolds.Expiry;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

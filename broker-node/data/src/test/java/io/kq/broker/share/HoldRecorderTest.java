@@ -13,6 +13,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import java.time.Duration;
 import java.util.HashMap;
@@ -76,7 +77,8 @@ class HoldRecorderTest {
         assertThat(changes(topic, 0, group("a", false, RECORDED))).isEmpty();
         assertThat(changes(topic, 0, group("a", false, RECORDED), group("b", true, CURRENT, topic)))
                 .isEqualTo(holders(ORIGIN + ",hold.ms=500,group=a,group=b"));
-        assertThat(changes(topic, 0, group("a", true, CURRENT))).isEqualTo(holders("none"));
+        assertThat(changes(topic, 0, group("a", true, CURRENT)))
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500"));
     }
 
     @Test
@@ -93,7 +95,44 @@ class HoldRecorderTest {
     }
 
     @Test
+    void aConcurrentWriteDoesNotUndoARelease() {
+        String held = ORIGIN + ",hold.ms=500";
+
+        assertThat(
+                        JobHolders.merge(
+                                held + ",released=0:9@1/1:9@1",
+                                held + ",group=a,released=0:5@1/1:5@2"))
+                .isEqualTo(held + ",group=a,released=0:9@1/1:5@2");
+        assertThat(JobHolders.merge("origin=other@1,hold.ms=1,released=0:9@1", held))
+                .isEqualTo(held);
+    }
+
+    @Test
+    void aReleaseCoversNoRecordThatReusesItsOffsets() {
+        TopicImage topic = topic(ORIGIN + ",hold.ms=500,released=0:9@1");
+        HoldPolicy policy = HoldPolicy.of(topic, metadata.image(), 500);
+
+        assertThat(policy.releasedEnd(topic, 0, epoch -> 20)).isEqualTo(9);
+        assertThat(policy.releasedEnd(topic, 0, epoch -> 4)).as("after a truncation").isEqualTo(4);
+        assertThat(policy.releasedEnd(topic, 1, epoch -> 20)).isZero();
+    }
+
+    @Test
+    void aWritableCopyDropsTheReleasesOfItsOriginal() {
+        TopicImage copy = topic("origin=other@1,hold.ms=500,released=0:9@1");
+
+        assertThat(HoldPolicy.of(copy, metadata.image(), 500).releasedEnd(copy, 0, epoch -> 20))
+                .isZero();
+        assertThat(changes(copy, 0)).isEqualTo(holders(ORIGIN + ",hold.ms=500"));
+    }
+
+    @Test
     void aMalformedValueIsRejected() {
+        assertThatThrownBy(
+                        () ->
+                                TopicConfig.checkAll(
+                                        Map.of(HOLDERS, ORIGIN + ",hold.ms=1,released=0:")))
+                .isInstanceOf(RejectedException.class);
         assertThatThrownBy(() -> TopicConfig.checkAll(Map.of(HOLDERS, "workers")))
                 .hasMessageContaining("set it to none");
         assertThatThrownBy(

@@ -415,7 +415,8 @@ final class ShareSimulation {
                 snapshot.parked(),
                 snapshot.retryRound() + (bug == PlantedBug.NEW_LEADER_TAKES_PAGES_AS_DUE ? 1 : 0),
                 snapshot.chosenDelays(),
-                snapshot.holders());
+                snapshot.holders(),
+                snapshot.skipped());
     }
 
     private void fetch(Leader leader) {

@@ -41,7 +41,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,8 +63,7 @@ public final class ConfigAdmin {
     private final RemoteBrokers brokers;
     private final DeadLetterAccess deadLetters;
     private final BackupOptOut optOut;
-    private volatile Function<String, CompletableFuture<Void>> holdRecorder =
-            groupId -> completedFuture(null);
+    private final JobRelease jobs;
 
     ConfigAdmin(
             AdminOperations.Host host,
@@ -82,19 +80,15 @@ public final class ConfigAdmin {
         this.brokers = brokers;
         this.optOut = new BackupOptOut(metadata, catalog, ends);
         this.deadLetters = new DeadLetterAccess(metadata);
+        this.jobs = new JobRelease(metadata, changes, catalog, ends);
     }
 
     public DeadLetterAccess deadLetters() {
         return deadLetters;
     }
 
-    /**
-     * Sets the function that stores a share group's retention holds on its topics. It runs before
-     * the group's delivery delay changes, because afterwards nothing else may show that the group
-     * has scheduled records.
-     */
-    public void useHoldRecorder(Function<String, CompletableFuture<Void>> recorder) {
-        holdRecorder = recorder;
+    public JobRelease jobs() {
+        return jobs;
     }
 
     /** The brokers, and the topics and groups with configs that the caller may describe. */
@@ -194,10 +188,7 @@ public final class ConfigAdmin {
         Set<String> named = values.stream().map(ConfigEdit::name).collect(Collectors.toSet());
         Stream<String> changeable =
                 switch (type) {
-                    case TOPIC ->
-                            Arrays.stream(TopicConfig.values())
-                                    .filter(one -> one != TopicConfig.SHARE_RETENTION_HOLDERS)
-                                    .map(TopicConfig::key);
+                    case TOPIC -> Arrays.stream(TopicConfig.values()).map(TopicConfig::key);
                     case GROUP -> Arrays.stream(GroupConfig.values()).map(GroupConfig::key);
                     case BROKER -> KeyCatalog.LIVE.stream().map(ConfigKey::name);
                 };
@@ -290,9 +281,10 @@ public final class ConfigAdmin {
                     Map<String, Optional<String>> values =
                             values(edits, name -> topicList(name, configs));
                     requireOrderedLags(topic, values);
-                    AlterTopicConfigs change = new AlterTopicConfigs(topic, values, validateOnly);
                     return optOut.checkTopic(context, topic, present(values))
-                            .thenCompose(safe -> changes.submit(context, requestId, change))
+                            .thenCompose(safe -> jobs.translate(context, topic, values))
+                            .thenApply(all -> new AlterTopicConfigs(topic, all, validateOnly))
+                            .thenCompose(change -> changes.submit(context, requestId, change))
                             .thenApply(
                                     applied ->
                                             new Applied<>(
@@ -431,7 +423,7 @@ public final class ConfigAdmin {
                                                 || !values.containsKey(
                                                         GroupConfig.SHARE_DELIVERY_DELAY.key())
                                         ? completedFuture(null)
-                                        : holdRecorder.apply(groupId))
+                                        : jobs.record(groupId))
                 .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
                 .thenCompose(change -> changes.submit(context, requestId, change))
                 .thenApply(applied -> new Applied<>(List.of(), applied.version()));

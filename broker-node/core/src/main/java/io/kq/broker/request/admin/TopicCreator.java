@@ -19,6 +19,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicName;
+import io.kq.protocol.config.TopicConfig;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -51,6 +52,21 @@ public final class TopicCreator {
 
     /** One topic to create, with the id that deduplicates retries. */
     public record Request(UUID id, CreateTopic operation) {
+
+        /** Tools copy another topic's configs, but the new topic has none of its jobs. */
+        public Request {
+            Map<String, String> configs = new LinkedHashMap<>(operation.configs());
+            configs.remove(TopicConfig.SHARE_RETENTION_HOLDERS.key());
+            operation =
+                    new CreateTopic(
+                            operation.name(),
+                            operation.partitionCount(),
+                            operation.replicationFactor(),
+                            operation.assignments(),
+                            configs,
+                            operation.validateOnly(),
+                            operation.ifNotExists());
+        }
 
         private Resource resource() {
             return Resource.topic(operation.name());

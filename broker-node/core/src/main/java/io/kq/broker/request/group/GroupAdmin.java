@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +46,29 @@ public final class GroupAdmin {
 
     private static final int REMOVED_MEMBERS_MAX = 1000;
 
+    /** Gives up a share group's unfinished jobs when its offsets are deleted. */
+    public interface Holds {
+        Holds NONE =
+                new Holds() {
+                    @Override
+                    public <T> CompletableFuture<T> releaseWith(
+                            RequestContext context,
+                            String groupId,
+                            Predicate<String> topics,
+                            Supplier<CompletableFuture<T>> deletion) {
+                        return deletion.get();
+                    }
+                };
+
+        /** Runs the deletion, and gives up the jobs in these topics if it succeeds. */
+        <T> CompletableFuture<T> releaseWith(
+                RequestContext context,
+                String groupId,
+                Predicate<String> topics,
+                Supplier<CompletableFuture<T>> deletion);
+    }
+
+    private volatile Holds holds = Holds.NONE;
     private final Coordinators coordinators;
     private final GroupPartitions partitions;
     private final NegativeOffsets negatives;
@@ -53,6 +77,10 @@ public final class GroupAdmin {
         this.negatives = negatives;
         this.coordinators = coordinators;
         this.partitions = partitions;
+    }
+
+    public void useHolds(Holds release) {
+        holds = release;
     }
 
     /** The group, without the topics that the caller may not describe. */
@@ -75,13 +103,19 @@ public final class GroupAdmin {
         return context.audited(
                 Change.of(Operation.DELETE_GROUPS, List.of(group)),
                 () ->
-                        coordinators.call(
+                        holds.releaseWith(
                                 context,
                                 groupId,
-                                loop ->
-                                        loop.submit(loop.decisions().delete(groupId))
-                                                .thenAccept(deleted -> {}),
-                                (remote, target) -> remote.delete(target, groupId)));
+                                topic -> true,
+                                () -> deleteAtCoordinator(context, groupId)));
+    }
+
+    private CompletableFuture<Void> deleteAtCoordinator(RequestContext context, String groupId) {
+        return coordinators.call(
+                context,
+                groupId,
+                loop -> loop.submit(loop.decisions().delete(groupId)).thenAccept(deleted -> {}),
+                (remote, target) -> remote.delete(target, groupId));
     }
 
     /**

@@ -38,6 +38,8 @@ public final class ShareGroupOffsets {
     private volatile ShareProgress progress =
             (groupId, starts) -> CompletableFuture.completedFuture(Map.of());
 
+    private volatile GroupAdmin.Holds holds = GroupAdmin.Holds.NONE;
+
     ShareGroupOffsets(ShareGroupRouter router, GroupPartitions partitions) {
         this.router = router;
         this.partitions = partitions;
@@ -46,6 +48,10 @@ public final class ShareGroupOffsets {
     /** Connects the partition leaders, which themselves depend on {@link ShareStarts}. */
     public void useProgress(ShareProgress leaders) {
         progress = leaders;
+    }
+
+    public void useHolds(GroupAdmin.Holds release) {
+        holds = release;
     }
 
     /**
@@ -328,13 +334,20 @@ public final class ShareGroupOffsets {
         topicNames.forEach(topic -> requireDeletable(topics, topic));
         return context.audited(
                 topics.change(topicNames::toString, false),
+                () -> deleteAtCoordinator(context, groupId, topicNames).thenAccept(deleted -> {}));
+    }
+
+    private CompletableFuture<Set<String>> deleteAtCoordinator(
+            RequestContext context, String groupId, Set<String> topicNames) {
+        return holds.releaseWith(
+                context,
+                groupId,
+                topicNames::contains,
                 () ->
                         router.call(
-                                        context,
-                                        groupId,
-                                        coordinator ->
-                                                coordinator.deleteOffsets(groupId, topicNames))
-                                .thenAccept(deleted -> {}));
+                                context,
+                                groupId,
+                                coordinator -> coordinator.deleteOffsets(groupId, topicNames)));
     }
 
     /**
@@ -357,10 +370,7 @@ public final class ShareGroupOffsets {
         return context.audited(
                 topics.change(topicNames::toString, false),
                 () ->
-                        router.call(
-                                        context,
-                                        groupId,
-                                        coordinator -> coordinator.deleteOffsets(groupId, valid))
+                        deleteAtCoordinator(context, groupId, valid)
                                 .thenApply(
                                         deleted -> {
                                             valid.stream()

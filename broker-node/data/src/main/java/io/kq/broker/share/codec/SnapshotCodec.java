@@ -58,6 +58,8 @@ public final class SnapshotCodec {
                         .setParked(snapshot.parked())
                         .setRetryRound(snapshot.retryRound())
                         .setChosenDelays(snapshot.chosenDelays())
+                        .setSkippedEnd(snapshot.skipped().endOffset())
+                        .setSkippedExceptJobs(snapshot.skipped().exceptJobs())
                         .setTotals(toProto(snapshot.totals()));
         Map<Lock, Integer> locks = new LinkedHashMap<>();
         long previousEnd = 0;
@@ -149,7 +151,8 @@ public final class SnapshotCodec {
                 delta.parked(),
                 delta.retryRound(),
                 delta.chosenDelays(),
-                holders);
+                holders,
+                delta.skipped());
     }
 
     private static ShareSnapshot ownPart(StoredShareSnapshot proto) {
@@ -204,7 +207,10 @@ public final class SnapshotCodec {
                 within(proto.getParked(), 0, endOffset, "count of parked records"),
                 within(proto.getRetryRound(), 0, Long.MAX_VALUE, "retry round"),
                 proto.getChosenDelays(),
-                holders(proto));
+                holders(proto),
+                new ShareSnapshot.Skipped(
+                        within(proto.getSkippedEnd(), 0, Long.MAX_VALUE, "end of skipped records"),
+                        proto.getSkippedExceptJobs()));
     }
 
     /** Without a member, unless the state is acquired. */

@@ -53,7 +53,15 @@ class SnapshotCodecTest {
         ranges.forEach(one -> holders.put(one.holder(), "User:x".repeat(random.nextInt(3))));
         holders.remove("");
         return new ShareSnapshot(
-                end + random.nextInt(3), random.nextInt(99), ranges, totals, 0, 0, false, holders);
+                end + random.nextInt(3),
+                random.nextInt(99),
+                ranges,
+                totals,
+                0,
+                0,
+                false,
+                holders,
+                new ShareSnapshot.Skipped(random.nextInt(3), random.nextInt(2) == 0));
     }
 
     @Test
@@ -79,7 +87,8 @@ class SnapshotCodecTest {
         Map<String, String> holders = new HashMap<>();
         ranges.forEach(one -> holders.put(one.holder(), random.nextInt(20) == 0 ? "" : "User:x"));
         holders.remove("");
-        return new ShareSnapshot(all.endOffset(), 1, ranges, all.totals(), 0, 0, false, holders);
+        return new ShareSnapshot(
+                all.endOffset(), 1, ranges, all.totals(), 0, 0, false, holders, all.skipped());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.kq.broker.rpc.log;
 
+import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -32,8 +33,12 @@ final class PlainRecords {
         }
         RecordBatchBuilder batch =
                 new RecordBatchBuilder(RecordBatchHeader.SIZE_BYTES + records.getSerializedSize());
+        boolean scheduled = false;
         for (int i = 0; i < records.getRecordsCount(); i++) {
             Record record = records.getRecords(i);
+            for (int header = 0; header < record.getHeadersCount(); header++) {
+                scheduled |= record.getHeaders(header).getKey().equals(DeliveryTime.HEADER);
+            }
             batch.append(
                     timestamp(record, nowMillis),
                     record.hasKey() ? record.getKey().toByteArray() : null,
@@ -41,7 +46,7 @@ final class PlainRecords {
                     headers(record));
         }
         if (!records.hasProducerId()) {
-            return BatchBytes.of(batch.build(CompressionCodec.NONE));
+            return flagged(batch.build(CompressionCodec.NONE), scheduled);
         }
         checkProducer(records);
         ByteBuffer packed =
@@ -53,7 +58,13 @@ final class PlainRecords {
         if (transactional) {
             RecordBatchBuilder.markTransactional(packed);
         }
-        return BatchBytes.of(packed);
+        return flagged(packed, scheduled);
+    }
+
+    /** Saves the leader its search for scheduled jobs. */
+    private static BatchBytes flagged(ByteBuffer packed, boolean scheduled) {
+        BatchBytes batch = BatchBytes.of(packed);
+        return scheduled ? batch : batch.withoutDeliveryTime();
     }
 
     private static long timestamp(Record record, long nowMillis) {

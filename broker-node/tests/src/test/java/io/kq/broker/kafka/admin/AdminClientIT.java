@@ -302,9 +302,8 @@ class AdminClientIT {
         assertThat(configs(topic).get("share.retention.holders")).isNull();
         alter(topic, OpType.SET, "flush", "fsync").get();
         assertThat(configs(topic).get("flush").value()).isEqualTo("fsync");
-        // A mirror reads it from this list.
         alter(topic, OpType.SET, "share.retention.holders", "none").get();
-        assertThat(configs(topic).get("share.retention.holders").value()).isEqualTo("none");
+        assertThat(configs(topic).get("share.retention.holders")).as("without jobs").isNull();
     }
 
     @Test

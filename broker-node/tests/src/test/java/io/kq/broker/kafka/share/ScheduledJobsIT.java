@@ -12,9 +12,11 @@ import io.kq.broker.share.QueueHolds;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqProducer;
+import io.kq.client.KqShareConsumer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.SchedulingLimits;
+import io.kq.client.share.ShareConfig;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.record.BatchRecord;
 import io.kq.protocol.record.CompressionCodec;
@@ -26,13 +28,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -250,6 +256,139 @@ class ScheduledJobsIT {
         kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();
 
         eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
+    }
+
+    /** A queue whose group has the default {@code share.auto.offset.reset}. */
+    private static JobQueue latestQueue(String name) {
+        return new JobQueue(cluster, admin, name).configure(ConfigResource.group(name), DELAYS);
+    }
+
+    /** The offsets that a group receives until it has accepted a record that is sent meanwhile. */
+    private static List<Long> joinLate(JobQueue queue, String group) throws Exception {
+        long end = offset(queue, OffsetSpec.latest());
+        List<Long> offsets = new ArrayList<>();
+        try (KqShareConsumer consumer =
+                KqShareConsumer.open(
+                        ClientConfig.of(cluster.bootstrapServers()),
+                        ShareConfig.of(group, queue.name()))) {
+            eventually(
+                    "a new record for " + group,
+                    () -> {
+                        send(queue, "probe", 0);
+                        for (var job : consumer.poll(Duration.ofMillis(200))) {
+                            offsets.add(job.record().offset());
+                            job.accept();
+                        }
+                        return offsets.stream().anyMatch(offset -> offset >= end);
+                    });
+        }
+        return offsets.stream().filter(offset -> offset < end).toList();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theFirstGroupAtLatestRunsEarlierJobsButNoOtherRecords(Client client) throws Exception {
+        JobQueue queue = latestQueue("latest-" + client).create(1, SMALL_SEGMENTS);
+        for (long dueMillis : List.of(0L, inMillis(-1_000), 0L, inMillis(1_500), 0L)) {
+            send(queue, "before", dueMillis);
+        }
+
+        try (JobWorkers workers = new JobWorkers(queue, client, 1, Duration.ZERO)) {
+            eventually("both jobs", () -> workers.offsets().size() >= 2);
+            send(queue, "after", 0);
+            eventually("the new record", () -> workers.offsets().contains(5L));
+            assertThat(workers.offsets()).containsExactly(1L, 3L, 5L);
+
+            assertThat(joinLate(queue, latestQueue("second-at-" + client).name())).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"retention.ms=100", "cleanup.policy=compact"})
+    void jobsThatAGroupSkippedBeforeItHadDelaysStayUnclaimed(String cleanup) throws Exception {
+        String name = "skipped-" + cleanup.substring(0, 5);
+        JobQueue queue = new JobQueue(cluster, admin, name).create(1, SMALL_SEGMENTS);
+        send(queue, "probe", 0);
+        send(queue, "probe", 0);
+        send(queue, "probe", inMillis(3_600_000));
+        assertThat(joinLate(queue, name)).isEmpty();
+
+        latestQueue(name).configure(ConfigResource.topic(name), cleanup);
+        send(queue, "probe", 0);
+        eventually("the hold", () -> holdersOf(queue).contains("unclaimed_jobs"));
+        eventually("the first record goes", () -> offset(queue, OffsetSpec.forTimestamp(0)) > 0);
+        awaitRetention("after-" + name);
+        assertThat(offset(queue, OffsetSpec.forTimestamp(0))).isLessThanOrEqualTo(2);
+        assertThat(admin.describeHolds(name).join())
+                .anySatisfy(hold -> assertThat(hold.offset()).hasValue(2));
+    }
+
+    @Test
+    void deletingTheLastGroupGivesUpOnlyEarlierJobs() throws Exception {
+        JobQueue queue = latestQueue("deleted").create(1, SMALL_SEGMENTS).subscribe();
+        send(queue, "given-up", inMillis(-1_000));
+        queue.configure(ConfigResource.group(queue.name()), DELAYS);
+
+        admin.deleteGroup(queue.name()).join();
+        send(queue, "kept", inMillis(-1_000));
+        queue.configure(ConfigResource.topic(queue.name()), "retention.ms=100");
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) > 0);
+        awaitRetention("after-deleted");
+        assertThat(offset(queue, OffsetSpec.earliest())).isEqualTo(1);
+
+        queue.configure(ConfigResource.topic(queue.name()), "retention.ms=-1");
+        assertThat(joinLate(queue, latestQueue("successor").name())).containsExactly(1L);
+    }
+
+    @Test
+    void aReleasedJobIsNotRevivedByALaterOne() throws Exception {
+        JobQueue queue = latestQueue("released").create(1);
+        send(queue, "given-up", inMillis(-1_000));
+        queue.configure(ConfigResource.topic(queue.name()), "share.retention.holders=none");
+        send(queue, "kept", inMillis(-1_000));
+
+        assertThat(joinLate(queue, queue.name())).containsExactly(1L);
+    }
+
+    @Test
+    void toolsThatWriteBackDescribedConfigsNeitherCopyNorEndAHold() throws Exception {
+        JobQueue queue = queue("described").create(1, "retention.ms=100").subscribe();
+        send(queue, "given-up", inMillis(3_600_000));
+        queue.configureGroup(DELAYS);
+        Map<String, String> held = describedConfigs(queue);
+        assertThat(held.get("share.retention.holders")).contains("group=described");
+
+        kafkaAdmin
+                .createTopics(List.of(new NewTopic("described-copy", 1, (short) 1).configs(held)))
+                .all()
+                .get();
+        JobQueue copy = new JobQueue(cluster, admin, "described-copy");
+        send(copy, "plain", 0);
+        eventually("retention in the copy", () -> offset(copy, OffsetSpec.earliest()) == 1);
+
+        admin.deleteGroup(queue.name()).join();
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
+        Map<String, String> released = describedConfigs(queue);
+        send(queue, "kept", inMillis(3_600_000));
+        ConfigResource topic = ConfigResource.topic(queue.name());
+        for (Map<String, String> stale : List.of(held, released)) {
+            Map<String, Optional<String>> changes = new HashMap<>();
+            stale.forEach((key, value) -> changes.put(key, Optional.of(value)));
+            admin.alterConfigs(topic, changes, false).join();
+        }
+        admin.alterConfigs(topic, Map.of("share.retention.holders", Optional.empty()), false)
+                .join();
+        awaitRetention("after-described");
+        assertThat(offset(queue, OffsetSpec.earliest())).isEqualTo(1);
+    }
+
+    private static Map<String, String> describedConfigs(JobQueue queue) throws Exception {
+        var topic =
+                new org.apache.kafka.common.config.ConfigResource(
+                        org.apache.kafka.common.config.ConfigResource.Type.TOPIC, queue.name());
+        return kafkaAdmin.describeConfigs(List.of(topic)).all().get().values().stream()
+                .flatMap(config -> config.entries().stream())
+                .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
     }
 
     /** The job lies behind more records than a sample of the log would cover. */

@@ -32,14 +32,8 @@ record FinishedAhead(OffsetRanges offsets) {
     }
 
     Preview hideIn(Preview preview) {
-        if (offsets.end() <= preview.start()) {
-            return preview;
-        }
-        return new Preview(
-                preview.start(),
-                preview.end(),
-                preview.entries().stream()
-                        .filter(entry -> !offsets.contains(entry.offset()))
-                        .toList());
+        return offsets.end() <= preview.start()
+                ? preview
+                : preview.only(entry -> !offsets.contains(entry.offset()));
     }
 }

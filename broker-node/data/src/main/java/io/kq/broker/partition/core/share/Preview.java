@@ -2,6 +2,7 @@ package io.kq.broker.partition.core.share;
 
 import io.kq.protocol.DeliveryTime;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,15 @@ public record Preview(long start, long end, List<Entry> entries) {
 
         /** Nothing is known of the record. */
         public static final long UNDECODABLE = -2;
+
+        /** A malformed time counts, because a group turns that job into a dead letter. */
+        public boolean isScheduled() {
+            return deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED;
+        }
+    }
+
+    Preview only(Predicate<Entry> visible) {
+        return new Preview(start, end, entries.stream().filter(visible).toList());
     }
 
     /** The preview that a queue needs next. */

@@ -44,6 +44,7 @@ public final class ShareQueue {
 
     private final RandomSource random;
     private final Unfinished records;
+    private final ShareSnapshot.Skipped skipped;
     private final Dispatcher dispatcher = new Dispatcher();
     private final Holders holders = new Holders();
 
@@ -80,6 +81,7 @@ public final class ShareQueue {
     public ShareQueue(ShareSnapshot stored, List<ParkedPage> pages, RandomSource random) {
         this.records = new Unfinished(stored, pages, random);
         this.random = random;
+        this.skipped = stored.skipped();
         this.totals = stored.totals();
         this.chosenDelays = stored.chosenDelays();
         holders.inherit(stored);
@@ -174,7 +176,9 @@ public final class ShareQueue {
         LookAhead ahead = records.lookAhead(rules);
         if (ahead != null) {
             ahead.onPreview(
-                    records.finished().hideIn(preview), records.ranges(), records.endOffset());
+                    skipped.hideIn(records.finished().hideIn(preview)),
+                    records.ranges(),
+                    records.endOffset());
         }
     }
 
@@ -553,7 +557,8 @@ public final class ShareQueue {
                 records.parked().recordCount(),
                 records.parked().round(),
                 chosenDelays,
-                records.storesLocks() ? holders.principals() : Map.of());
+                records.storesLocks() ? holders.principals() : Map.of(),
+                skipped);
     }
 
     private Range asStored(Range range) {

@@ -15,6 +15,7 @@ import java.util.Map;
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
  * @param holders the principals of the acquired ranges' members, by member id; empty: not known
+ * @param skipped the records that the group passed over at its start, in a topic with jobs
  */
 public record ShareSnapshot(
         long endOffset,
@@ -24,7 +25,25 @@ public record ShareSnapshot(
         long parked,
         long retryRound,
         boolean chosenDelays,
-        Map<String, String> holders) {
+        Map<String, String> holders,
+        Skipped skipped) {
+
+    /**
+     * The records before the offset that {@code share.auto.offset.reset} chose.
+     *
+     * @param exceptJobs whether the group still delivers the scheduled jobs among them. Otherwise
+     *     it has not claimed those jobs.
+     */
+    public record Skipped(long endOffset, boolean exceptJobs) {
+        public static final Skipped NONE = new Skipped(0, false);
+
+        /** Makes the skipped records look like offsets without a record. */
+        Preview hideIn(Preview preview) {
+            return preview.start() >= endOffset
+                    ? preview
+                    : preview.only(entry -> entry.offset() >= endOffset || entry.isScheduled());
+        }
+    }
 
     public ShareSnapshot {
         ranges = List.copyOf(ranges);
@@ -32,17 +51,35 @@ public record ShareSnapshot(
 
     /** Without pages. */
     public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
-        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Map.of());
+        this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Map.of(), Skipped.NONE);
     }
 
     public ShareSnapshot withParked(long count) {
         return new ShareSnapshot(
-                endOffset, leaderEpoch, ranges, totals, count, retryRound, chosenDelays, holders);
+                endOffset,
+                leaderEpoch,
+                ranges,
+                totals,
+                count,
+                retryRound,
+                chosenDelays,
+                holders,
+                skipped);
     }
 
     /** The snapshot of a group that starts at this offset. */
     public static ShareSnapshot startingAt(long offset, int leaderEpoch) {
-        return new ShareSnapshot(offset, leaderEpoch, List.of(), ShareTotals.ZERO);
+        return startingAt(offset, leaderEpoch, Skipped.NONE);
+    }
+
+    public static ShareSnapshot startingAt(long offset, int leaderEpoch, Skipped skipped) {
+        return new ShareSnapshot(
+                offset, leaderEpoch, List.of(), ShareTotals.ZERO, 0, 0, false, Map.of(), skipped);
+    }
+
+    /** The snapshot says nothing about the records from this offset on. */
+    public long coveredEnd() {
+        return Math.max(endOffset, skipped.endOffset());
     }
 
     /**
@@ -60,6 +97,7 @@ public record ShareSnapshot(
                 parked,
                 retryRound,
                 chosenDelays,
-                holders);
+                holders,
+                new Skipped(Math.min(skipped.endOffset(), offset), skipped.exceptJobs()));
     }
 }

@@ -1,0 +1,236 @@
+package io.kq.broker.request.admin;
+
+import static java.util.Objects.requireNonNull;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.group.GroupAdmin;
+import io.kq.broker.share.Failures;
+import io.kq.broker.share.HoldPolicy;
+import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.Capability;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the commands that give up a topic's jobs. Each records the partitions' high
+ * watermarks before it responds, so it gives up no job that is sent later. If that fails, the jobs
+ * stay. Any thread; never blocks.
+ */
+public final class JobRelease implements GroupAdmin.Holds {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JobRelease.class);
+    private static final String KEY = TopicConfig.SHARE_RETENTION_HOLDERS.key();
+
+    /** Kafka's protocol cannot describe a value of more than 32,767 bytes. */
+    private static final int VALUE_CHARS_MAX = 30_000;
+
+    private final MetadataSource metadata;
+    private final MetadataChanges changes;
+    private final TopicCatalog catalog;
+    private final LeaderOffsets ends;
+    private volatile Function<String, CompletableFuture<Void>> recorder =
+            groupId -> completedFuture(null);
+
+    JobRelease(
+            MetadataSource metadata,
+            MetadataChanges changes,
+            TopicCatalog catalog,
+            LeaderOffsets ends) {
+        this.metadata = metadata;
+        this.changes = changes;
+        this.catalog = catalog;
+        this.ends = ends;
+    }
+
+    /** Sets the function that makes the topics of a share group with delays name it. */
+    public void useRecorder(Function<String, CompletableFuture<Void>> holdRecorder) {
+        recorder = holdRecorder;
+    }
+
+    /** Call it before a group's delay changes. Afterwards, nothing else shows that it has jobs. */
+    CompletableFuture<Void> record(String groupId) {
+        return recorder.apply(groupId);
+    }
+
+    /**
+     * Translates a client's changes of a topic's configs. Only {@link JobHolders#RELEASED} changes
+     * its holders, because tools write back values that they described earlier or elsewhere.
+     */
+    CompletableFuture<Map<String, Optional<String>>> translate(
+            RequestContext context, String topic, Map<String, Optional<String>> requested) {
+        if (context.isTrusted() || !requested.containsKey(KEY)) {
+            return completedFuture(requested);
+        }
+        Map<String, Optional<String>> values = new TreeMap<>(requested);
+        Optional<String> value =
+                requireNonNull(values.remove(KEY))
+                        .map(TopicConfig.SHARE_RETENTION_HOLDERS::normalize);
+        if (!value.equals(Optional.of(JobHolders.RELEASED))) {
+            return completedFuture(values);
+        }
+        Capability.RECORDED_JOB_HOLDS.require(metadata.image().cluster().metadataVersion(), KEY);
+        return catalog.fromController(context, topic, MetadataChanges.TIMEOUT)
+                .thenCompose(found -> released(found, id -> true))
+                .thenApply(
+                        released -> {
+                            released.ifPresent(text -> values.put(KEY, released));
+                            return values;
+                        });
+    }
+
+    @Override
+    public <T> CompletableFuture<T> releaseWith(
+            RequestContext context,
+            String groupId,
+            Predicate<String> topics,
+            Supplier<CompletableFuture<T>> deletion) {
+        if (context.isTrusted() || context.isForwarded()) {
+            return deletion.get();
+        }
+        return record(groupId)
+                .handle((recorded, failure) -> heldBy(groupId, topics))
+                .thenCompose(
+                        held ->
+                                deletion.get()
+                                        .thenCompose(
+                                                result ->
+                                                        CompletableFuture.allOf(
+                                                                        held.stream()
+                                                                                .map(
+                                                                                        topic ->
+                                                                                                release(
+                                                                                                        context,
+                                                                                                        topic,
+                                                                                                        groupId))
+                                                                                .toArray(
+                                                                                        CompletableFuture
+                                                                                                        []
+                                                                                                ::new))
+                                                                .thenApply(done -> result)));
+    }
+
+    /** A standby follows the record of its source. */
+    private List<TopicImage> heldBy(String groupId, Predicate<String> topics) {
+        return metadata.image().topics().values().stream()
+                .filter(topic -> !topic.isReadOnly() && topics.test(topic.name()))
+                .filter(
+                        topic ->
+                                holders(topic)
+                                        .filter(all -> all.groups().contains(groupId))
+                                        .isPresent())
+                .toList();
+    }
+
+    private CompletableFuture<Void> release(
+            RequestContext context, TopicImage topic, String groupId) {
+        RequestContext self = context.asInternal("share groups");
+        return released(topic, id -> !id.equals(groupId))
+                .thenCompose(
+                        value ->
+                                changes.submit(
+                                        self,
+                                        changes.newRequestId(),
+                                        new AlterTopicConfigs(
+                                                topic.name(), Map.of(KEY, value), false)))
+                .handle(
+                        (applied, failure) -> {
+                            if (failure != null) {
+                                LOG.warn(
+                                        "Failed to give up the jobs of a share group, keeping them"
+                                                + " as unclaimed topic={} group={} reason={}",
+                                        topic.name(),
+                                        groupId,
+                                        Failures.rejection(failure).getMessage());
+                            }
+                            return null;
+                        });
+    }
+
+    private static Optional<JobHolders> holders(TopicImage topic) {
+        return JobHolders.parse(HoldPolicy.storedText(topic));
+    }
+
+    /** The value that gives up the topic's present jobs; empty if it has never had one. */
+    private CompletableFuture<Optional<String>> released(
+            TopicImage topic, Predicate<String> remainingGroups) {
+        JobHolders before = holders(topic).orElse(null);
+        if (before == null) {
+            return completedFuture(Optional.empty());
+        }
+        MetadataImage image = metadata.image();
+        List<TopicIdPartition> ids =
+                IntStream.range(0, topic.partitions().size())
+                        .mapToObj(index -> new TopicIdPartition(topic.id(), index))
+                        .toList();
+        String origin = HoldPolicy.origin(topic, image);
+        // A copy stops waiting for the groups of its original.
+        List<String> groups =
+                origin.equals(before.origin())
+                        ? before.groups().stream().filter(remainingGroups).toList()
+                        : List.of();
+        return ends.of(ids, image)
+                .thenApply(offsets -> releases(ids, offsets, image, topic.name()))
+                .thenApply(at -> new JobHolders(origin, before.holdMillis(), groups, at).format())
+                .thenApply(value -> Optional.of(requireShort(value, topic.name())));
+    }
+
+    private static Map<Integer, JobHolders.Release> releases(
+            List<TopicIdPartition> ids,
+            Map<TopicIdPartition, Long> offsets,
+            MetadataImage image,
+            String topic) {
+        Map<Integer, JobHolders.Release> releases = new HashMap<>();
+        for (TopicIdPartition id : ids) {
+            Long offset = offsets.get(id);
+            if (offset == null) {
+                throw new RejectedException(
+                        ErrorCode.NOT_READY,
+                        "The jobs of topic '"
+                                + topic
+                                + "' cannot be given up while partition "
+                                + id.partition()
+                                + " has no leader that responds.");
+            }
+            if (offset > 0) {
+                int epoch = image.partition(id).orElseThrow().leaderEpoch();
+                releases.put(id.partition(), new JobHolders.Release(offset, epoch));
+            }
+        }
+        return releases;
+    }
+
+    private static String requireShort(String value, String topic) {
+        if (value.length() > VALUE_CHARS_MAX) {
+            throw new RejectedException(
+                    ErrorCode.LIMIT_EXCEEDED,
+                    "The offsets of topic '"
+                            + topic
+                            + "' exceed the "
+                            + VALUE_CHARS_MAX
+                            + " characters of "
+                            + KEY
+                            + ". Set share.retention.hold.ms=-1 until retention has deleted the"
+                            + " jobs.");
+        }
+        return value;
+    }
+}
