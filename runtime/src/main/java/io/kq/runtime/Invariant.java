@@ -74,6 +74,16 @@ public final class Invariant {
         check(!lock.isHeldByCurrentThread(), "the caller must not hold the lock of %s", subject);
     }
 
+    /** As {@link #checkHeld}, for a {@code synchronized} monitor. */
+    public static void checkMonitorHeld(Object monitor, Object subject) {
+        check(Thread.holdsLock(monitor), "the caller must hold the lock of %s", subject);
+    }
+
+    /** As {@link #checkNotHeld}, for a {@code synchronized} monitor. */
+    public static void checkMonitorNotHeld(Object monitor, Object subject) {
+        check(!Thread.holdsLock(monitor), "the caller must not hold the lock of %s", subject);
+    }
+
     /** Checks that the calling thread is the event loop that owns {@code subject}. */
     public static void checkOnLoop(EventLoop loop, Object subject) {
         check(loop.isCurrent(), "the caller must be on the event loop of %s", subject);

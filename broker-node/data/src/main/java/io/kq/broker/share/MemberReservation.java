@@ -3,6 +3,7 @@ package io.kq.broker.share;
 import io.kq.broker.partition.core.share.Reservation;
 import io.kq.broker.partition.core.share.Workload;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -90,6 +91,7 @@ public final class MemberReservation implements Reservation {
     }
 
     private boolean isReserving(long now) {
+        Invariant.checkMonitorHeld(workload, "a member's workload");
         if (used && !workload.holdsRecords()) {
             reservingUntilMillis = 0;
         }
@@ -141,6 +143,7 @@ public final class MemberReservation implements Reservation {
     }
 
     private void endAttempt() {
+        Invariant.checkMonitorHeld(workload, "a member's workload");
         attempt++;
         grantedUntilMillis = 0;
         nextRequestMillis = 0;

@@ -19,11 +19,13 @@ import io.kq.broker.partition.core.share.ShareRules;
 import io.kq.broker.partition.core.share.ShareStatus;
 import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.broker.partition.core.share.Unreadable;
+import io.kq.broker.share.state.ShareKey;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.OffsetRanges;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Alarm;
 import io.kq.runtime.Clock;
+import io.kq.runtime.Invariant;
 import io.kq.runtime.heap.HeapCost;
 import java.time.Duration;
 import java.util.List;
@@ -51,6 +53,7 @@ public final class SharePartition {
     /** A share partition may have this many unfinished records even if the node has no room. */
     static final int RECORDS_GUARANTEED = 32;
 
+    private final ShareKey key;
     private final ShareEnvironment environment;
     private final Clock clock;
     private final QueueTime time;
@@ -99,6 +102,7 @@ public final class SharePartition {
             Supplier<ShareRules> rules,
             DeadLetterWriter deadLetterWriter,
             Previews log) {
+        this.key = claim.key();
         this.environment = environment;
         this.clock = environment.clock();
         this.rules = rules;
@@ -266,6 +270,7 @@ public final class SharePartition {
         Effects effects;
         boolean wakes;
         synchronized (this) {
+            Invariant.check(reading, "a read ends that has not begun in %s", key);
             reading = false;
             wakes = fetchWaiting;
             fetchWaiting = false;
@@ -306,6 +311,7 @@ public final class SharePartition {
     }
 
     private long room() {
+        Invariant.checkMonitorHeld(this, key);
         return Math.max(RECORDS_GUARANTEED - queue.unfinished(), environment.records().room());
     }
 
@@ -316,9 +322,10 @@ public final class SharePartition {
      * are stored.
      */
     public CompletableFuture<Void> confirmOwner(long sinceNanos) {
+        Invariant.checkMonitorNotHeld(this, key);
         long revision;
         synchronized (this) {
-            revision = finalRevision != null ? finalRevision.number() : queue.revision();
+            revision = revisionToStore();
         }
         return writer.await(deferral.byKey() ? revision : 0, sinceNanos);
     }
@@ -409,6 +416,7 @@ public final class SharePartition {
      * revision after the step, or -1 if the share partition has ended.
      */
     private long change(Step step) {
+        Invariant.checkMonitorNotHeld(this, key);
         if (deferral.delays() && time.hasClockStepped()) {
             end(new RejectedException(ErrorCode.NOT_READY, "The node's clock was changed."));
         }
@@ -436,6 +444,7 @@ public final class SharePartition {
     }
 
     private Effects effects() {
+        Invariant.checkMonitorHeld(this, key);
         ShareRules currentRules = rules.get();
         long millis = time.millis();
         deferral = currentRules.deferral();
@@ -445,7 +454,7 @@ public final class SharePartition {
         boolean moved = ended == null && queue.arrange(currentRules, room(), spareBytes(), millis);
         charge(ended == null ? queue.unfinished() + queue.heapBytes() / HeapCost.SHARE_RECORD : 0);
         return new Effects(
-                queue.revision(),
+                revisionToStore(),
                 queue.nextDeadlineMillis(currentRules, millis),
                 queue.isArchiving() && currentRules.deadLetters(),
                 moved);
@@ -456,6 +465,7 @@ public final class SharePartition {
      * for deliveries, and a large queue with key order leaves another eighth free.
      */
     private long spareBytes() {
+        Invariant.checkMonitorHeld(this, key);
         StoreBudget budget = environment.records();
         long limit = budget.usage().limit();
         boolean large = deferral.byKey() && chargedRecords > limit / 64;
@@ -463,11 +473,14 @@ public final class SharePartition {
     }
 
     private void charge(long records) {
+        Invariant.checkMonitorHeld(this, key);
+        Invariant.checkOrder(0, records, "0 <= charged records", key);
         environment.records().add(records - chargedRecords);
         chargedRecords = records;
     }
 
     private void apply(Effects effects, boolean wakes) {
+        Invariant.checkMonitorNotHeld(this, key);
         writer.store(effects.revision());
         if (effects.deadlineMillis() != Long.MAX_VALUE && ended == null) {
             alarm.arm(time.alarmNanos(effects.deadlineMillis()), clock.nanoTime());
@@ -478,6 +491,12 @@ public final class SharePartition {
         if (wakes || effects.moved()) {
             wake();
         }
+    }
+
+    /** An ended owner stores its final revision and no later one, such as its dropped locks. */
+    private long revisionToStore() {
+        Invariant.checkMonitorHeld(this, key);
+        return finalRevision != null ? finalRevision.number() : queue.revision();
     }
 
     private synchronized StateWriter.Revision revision() {
@@ -508,6 +527,7 @@ public final class SharePartition {
 
     /** Wakes the waiting fetches and the preview loop. The caller must not hold the lock. */
     void wake() {
+        Invariant.checkMonitorNotHeld(this, key);
         if (looksAhead()) {
             previews.start();
         }
@@ -567,6 +587,7 @@ public final class SharePartition {
      * are still stored if possible. Idempotent.
      */
     public void end(RejectedException reason) {
+        Invariant.checkMonitorNotHeld(this, key);
         synchronized (this) {
             if (ended != null) {
                 return;

@@ -121,6 +121,7 @@ final class StateWriter {
     }
 
     private boolean isSatisfied(Waiter waiter) {
+        Invariant.checkMonitorHeld(this, key);
         return waiter.revision() <= storedRevision && leaseEndNanos - waiter.sinceNanos() > 0;
     }
 
@@ -134,7 +135,10 @@ final class StateWriter {
     }
 
     private void write() {
+        // The source takes the share partition's lock, which comes first.
+        Invariant.checkMonitorNotHeld(this, key);
         StateOwner next;
+        long wanted;
         synchronized (this) {
             if (writing
                     || fenced != null
@@ -144,9 +148,12 @@ final class StateWriter {
             writing = true;
             owner = owner.at(owner.sequence() + 1);
             next = owner;
+            wanted = wantedRevision;
         }
         long sentNanos = environment.clock().nanoTime();
         Revision revision = source.get();
+        // Otherwise no write would ever be enough, and they would repeat without a pause.
+        Invariant.checkOrder(wanted, revision.number(), "wanted revision <= written revision", key);
         StoredState encoded = encoder.encode(next, revision.snapshot(), revision.pages());
         var unused =
                 environment
@@ -167,9 +174,11 @@ final class StateWriter {
         onStored.accept(revision);
         List<Waiter> done;
         synchronized (this) {
+            Invariant.check(writing, "a write ends that is not in flight in %s", key);
             Invariant.check(revision >= storedRevision, "an older snapshot replaced a newer one");
             writing = false;
             failures = 0;
+            Invariant.check(fenced == null, "a fenced owner has written the state of %s", key);
             storedRevision = revision;
             leaseEndNanos = sentNanos + LEASE.toNanos();
             done = remove(this::isSatisfied);
@@ -191,6 +200,8 @@ final class StateWriter {
         boolean again;
         Duration delay;
         synchronized (this) {
+            Invariant.check(writing, "a write ends that is not in flight in %s", key);
+            Invariant.check(fenced == null, "a fenced owner has written the state of %s", key);
             fenced = lost ? error : null;
             failed = remove(waiter -> lost || waiter.sinceNanos() - overdue < 0);
             again = !lost && !(closed && waiters.isEmpty());

@@ -88,6 +88,7 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
     private boolean deadLetters;
     private long clockStepMillis;
     private int largestWrite;
+    private int writesLeft = Integer.MAX_VALUE;
     private long logEnd;
     private SharePartition partition = load();
 
@@ -98,6 +99,9 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
 
     @Override
     public CompletableFuture<Void> append(RecordBatchBuilder builder) {
+        if (--writesLeft < 0) {
+            return new CompletableFuture<>();
+        }
         ByteBuffer batch = builder.build(CompressionCodec.NONE);
         largestWrite = Math.max(largestWrite, batch.remaining());
         RecordReader.readAll(batch, 4 << 20)
@@ -562,5 +566,24 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
             }
         }
         assertThat(rejected).isPositive();
+    }
+
+    /** With key order, dropping the locks is a new revision, which an ended owner never stores. */
+    @Test
+    void aReadThatOutlastsItsOwnerWritesNoState() {
+        deferral = new Deferral(Deferral.NO_DELAYS, -1, true);
+        logEnd = 10;
+        pass(0);
+        assertThat(fetch(1)).hasSize(1);
+        AcquireRequest request = new AcquireRequest("b", 1, true, false);
+        long offset = partition.beginRead(request, logEnd);
+        assertThat(offset).isNotNegative();
+
+        partition.end(new RejectedException(ErrorCode.NOT_LEADER, "moved"));
+        writesLeft = 20;
+        assertThat(partition.endRead(request, offset, List.of())).isEmpty();
+        loop.runDue();
+
+        assertThat(writesLeft).isEqualTo(20);
     }
 }

@@ -2,6 +2,7 @@ package io.kq.broker.partition.core.share;
 
 import static java.util.Objects.requireNonNull;
 
+import io.kq.runtime.Invariant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -155,6 +156,10 @@ final class Holders {
     void onAcknowledged(List<Range> held, int lockMillis, long nowMillis) {
         Workload workload = null;
         for (Range range : held) {
+            Invariant.check(
+                    range.holder().equals(held.get(0).holder()),
+                    "one acknowledgement ends the locks of two members: %s",
+                    held);
             workload = remove(range);
         }
         if (workload != null) {
@@ -178,6 +183,7 @@ final class Holders {
 
     private Workload remove(Range held) {
         Holder holder = requireNonNull(byMember.get(held.holder()));
+        Invariant.checkOrder(held.count(), holder.count, "ended locks <= held locks", held);
         holder.count -= held.count();
         holder.inherited = without(holder.inherited, held);
         holder.toRepeat = without(holder.toRepeat, held);
