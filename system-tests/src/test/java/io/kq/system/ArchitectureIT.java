@@ -95,6 +95,20 @@ class ArchitectureIT {
                 "io.kq.log..");
     }
 
+    /** The host reaches the whole node, so a feature's parts are given only what they use. */
+    @Test
+    void onlyEntryClassesOfFeaturesNameTheHost() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.kq.broker")
+                .and()
+                .haveNameNotMatching(".*Feature(Host|Plugin)?")
+                .should()
+                .dependOnClassesThat()
+                .haveSimpleName("FeatureHost")
+                .check(KQ);
+    }
+
     private static void mayOnlyUse(String module, String... allowed) {
         String[] all = new String[allowed.length + 3];
         all[0] = module;

@@ -1,6 +1,7 @@
 package io.kq.mirror;
 
 import io.kq.broker.admin.MirrorMetrics;
+import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.feature.NodeFeature;
 import io.kq.broker.feature.StopSequence;
@@ -8,6 +9,8 @@ import io.kq.broker.feature.registry.FeaturePlugin;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.mirror.fetch.Copies;
+import io.kq.mirror.fetch.LocalBroker;
+import io.kq.mirror.local.LocalController;
 import io.kq.mirror.rpc.ClusterSchemas;
 import io.kq.mirror.rpc.GrpcLeaders;
 import io.kq.mirror.rpc.MirrorLeaderService;
@@ -27,13 +30,15 @@ public final class MirrorFeature implements FeaturePlugin {
 
     @Override
     public NodeFeature start(FeatureHost host, LazyRegistry registry) {
-        Copies copies = new Copies(host);
+        LocalBroker broker = broker(host);
+        Copies copies = new Copies(broker);
         Tasks comparisons = new Tasks(host.clock());
-        MirrorControl control = new MirrorControl(host, registry, new GrpcLeaders(host.channels()));
-        MirrorLeaderService leaders = new MirrorLeaderService(host, copies, comparisons);
-        Supervisor supervisor =
-                new Supervisor(
-                        host, copies, new ClusterSchemas(host, registry), comparisons, control);
+        MirrorControl control =
+                new MirrorControl(controller(host), registry, new GrpcLeaders(host.channels()));
+        MirrorLeaderService leaders = new MirrorLeaderService(broker, copies, comparisons);
+        ClusterSchemas schemas =
+                new ClusterSchemas(host.clock(), host.metadata(), host.channels(), registry);
+        Supervisor supervisor = new Supervisor(broker, copies, schemas, comparisons, control);
         Worker worker = Worker.start("supervisor", new Cancellation(), supervisor);
         host.stop().add(StopSequence.Stage.LEAVE, "mirror leader service", leaders);
         host.stop().add(StopSequence.Stage.LEAVE, "mirrors", worker);
@@ -41,5 +46,28 @@ public final class MirrorFeature implements FeaturePlugin {
                         MirrorService.with(leaders, host.controller(), control), List.of())
                 .withMeters(new MirrorMetrics(supervisor::samples))
                 .withHealth(report -> report.withFindings(control.findings()));
+    }
+
+    private static LocalBroker broker(FeatureHost host) {
+        return new LocalBroker(
+                host.nodeId(),
+                host.clock(),
+                host.memory(),
+                host.metadata(),
+                host.partitions(),
+                host.dataDirectories(),
+                MirrorKeys.directory(host.settings().started()),
+                host.requests());
+    }
+
+    private static LocalController controller(FeatureHost host) {
+        return new LocalController(
+                host.clock(),
+                host.metadata(),
+                host.quorum(),
+                host.settings(),
+                host.partitions()::topicSettings,
+                host.tiering().isPresent(),
+                host.requests());
     }
 }

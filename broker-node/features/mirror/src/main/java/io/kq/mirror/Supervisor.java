@@ -1,10 +1,10 @@
 package io.kq.mirror;
 
 import io.kq.broker.admin.MirrorMetrics;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.mirror.control.MirrorControl;
 import io.kq.mirror.fetch.Copies;
 import io.kq.mirror.fetch.LinkFetcher;
+import io.kq.mirror.fetch.LocalBroker;
 import io.kq.mirror.fetch.SchemaWatch;
 import io.kq.mirror.schemas.SchemaLoop;
 import io.kq.mirror.work.Cancellation;
@@ -25,7 +25,7 @@ final class Supervisor implements Worker.Loop {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final int TICKS_PER_SAMPLE = 5;
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final Copies copies;
     private final SchemaWatch.Cluster schemas;
     private final Tasks comparisons;
@@ -37,12 +37,12 @@ final class Supervisor implements Worker.Loop {
     private long tickCount;
 
     Supervisor(
-            FeatureHost host,
+            LocalBroker localBroker,
             Copies copies,
             SchemaWatch.Cluster schemas,
             Tasks comparisons,
             MirrorControl control) {
-        this.host = host;
+        this.localBroker = localBroker;
         this.copies = copies;
         this.schemas = schemas;
         this.comparisons = comparisons;
@@ -56,12 +56,13 @@ final class Supervisor implements Worker.Loop {
 
     @Override
     public Duration step() {
-        Collection<MirrorLink> links = host.image().mirrors().links().values();
+        Collection<MirrorLink> links = localBroker.image().mirrors().links().values();
         keep(
                 fetchers,
                 "route",
                 links.stream().filter(link -> link.state() == MirrorLink.State.ACTIVE).toList(),
-                (link, cancellation) -> new LinkFetcher(host, link, copies, schemas, cancellation));
+                (link, cancellation) ->
+                        new LinkFetcher(localBroker, link, copies, schemas, cancellation));
         boolean controls = control.isActive();
         keep(syncs, "sync", controls ? links : List.of(), control::syncLoop);
         keep(

@@ -1,10 +1,10 @@
 package io.kq.mirror.control;
 
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.health.Finding;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.image.MirrorsImage;
+import io.kq.mirror.local.LocalController;
 import io.kq.mirror.local.NodeCluster;
 import io.kq.mirror.schemas.SchemaLoop;
 import io.kq.mirror.source.RemoteCluster;
@@ -38,7 +38,7 @@ public final class MirrorControl {
 
     private static final Logger LOG = LoggerFactory.getLogger(MirrorControl.class);
 
-    private final FeatureHost host;
+    private final LocalController controller;
     private final LazyRegistry registry;
     private final Leaders leaders;
     private final Tasks tasks;
@@ -47,15 +47,15 @@ public final class MirrorControl {
     /** By mirror, the one task that changes it. */
     private final Map<String, Task> changing = new ConcurrentHashMap<>();
 
-    public MirrorControl(FeatureHost host, LazyRegistry registry, Leaders leaders) {
-        this.host = host;
+    public MirrorControl(LocalController controller, LazyRegistry registry, Leaders leaders) {
+        this.controller = controller;
         this.registry = registry;
         this.leaders = leaders;
-        this.tasks = new Tasks(host.clock());
+        this.tasks = new Tasks(controller.clock());
     }
 
     public boolean isActive() {
-        return host.quorum().get().filter(MetadataQuorum::isActiveController).isPresent();
+        return controller.quorum().get().filter(MetadataQuorum::isActiveController).isPresent();
     }
 
     /** Drops abandoned tasks and deleted mirrors. */
@@ -65,7 +65,7 @@ public final class MirrorControl {
                 .removeIf(
                         name ->
                                 !changing.containsKey(name)
-                                        && host.image().mirrors().link(name).isEmpty());
+                                        && controller.image().mirrors().link(name).isEmpty());
     }
 
     public void close() {
@@ -87,7 +87,7 @@ public final class MirrorControl {
 
     private Target target(String mirror, Cancellation cancellation) {
         return new Target(
-                new NodeCluster(host, registry, cancellation), leaders, mirror, cancellation);
+                new NodeCluster(controller, registry, cancellation), leaders, mirror, cancellation);
     }
 
     private LinkStatus status(String mirror) {
@@ -97,7 +97,7 @@ public final class MirrorControl {
     /** See {@link io.kq.mirror.schemas.SchemaSync#pollAge}. */
     public Optional<Duration> schemaPollAge(String mirror, OptionalInt awaitedId) {
         return Optional.ofNullable(statuses.get(mirror))
-                .flatMap(status -> status.schemas().pollAge(host.clock(), awaitedId));
+                .flatMap(status -> status.schemas().pollAge(controller.clock(), awaitedId));
     }
 
     public List<Finding> findings() {
@@ -106,7 +106,7 @@ public final class MirrorControl {
 
     /** One mirror, or all if the name is empty. */
     public CompletableFuture<List<MirrorDescription>> describe(String name) {
-        MirrorsImage mirrors = host.image().mirrors();
+        MirrorsImage mirrors = controller.image().mirrors();
         Collection<MirrorLink> links =
                 name.isEmpty()
                         ? mirrors.links().values()
@@ -116,7 +116,11 @@ public final class MirrorControl {
                         .map(
                                 link ->
                                         status(link.name())
-                                                .describe(link, host.image(), host.clock(), leaders)
+                                                .describe(
+                                                        link,
+                                                        controller.image(),
+                                                        controller.clock(),
+                                                        leaders)
                                                 .thenApply(status(link.name()).deviations()::addTo))
                         .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))

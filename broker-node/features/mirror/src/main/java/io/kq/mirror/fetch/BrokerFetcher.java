@@ -2,7 +2,6 @@ package io.kq.mirror.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kq.broker.feature.FeatureHost;
 import io.kq.mirror.fetch.PartitionCopy.Fetch;
 import io.kq.mirror.source.Fetched;
 import io.kq.mirror.source.Source;
@@ -47,7 +46,7 @@ final class BrokerFetcher implements Worker.Loop {
     private final Set<PartitionCopy> suspects = new HashSet<>();
 
     BrokerFetcher(
-            FeatureHost host,
+            LocalBroker localBroker,
             Source source,
             BacklogRate rate,
             SchemaWatch schemas,
@@ -55,13 +54,13 @@ final class BrokerFetcher implements Worker.Loop {
         this.source = source;
         this.rate = rate;
         this.schemas = schemas;
-        this.clock = host.clock();
-        this.fetchBytes = rate.limit(fetchBytesMax(host));
+        this.clock = localBroker.clock();
+        this.fetchBytes = rate.limit(fetchBytesMax(localBroker));
         this.assigned = assigned;
     }
 
-    static int fetchBytesMax(FeatureHost host) {
-        return Math.min(FETCH_BYTES_MAX, host.memory().count(HeapLimit.MIRROR_FETCH_BYTES));
+    static int fetchBytesMax(LocalBroker localBroker) {
+        return Math.min(FETCH_BYTES_MAX, localBroker.memory().count(HeapLimit.MIRROR_FETCH_BYTES));
     }
 
     /** Any thread. */

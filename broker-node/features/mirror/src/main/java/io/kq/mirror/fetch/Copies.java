@@ -1,7 +1,6 @@
 package io.kq.mirror.fetch;
 
 import io.kq.broker.admin.MirrorMetrics;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Watermarks;
 import io.kq.metadata.image.MetadataImage;
@@ -22,11 +21,11 @@ import java.util.stream.IntStream;
 /** The mirror partitions that this node leads. Any thread; methods may block on logs. */
 public final class Copies {
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final Map<PartitionLeader, PartitionCopy> byLeader = new ConcurrentHashMap<>();
 
-    public Copies(FeatureHost host) {
-        this.host = host;
+    public Copies(LocalBroker localBroker) {
+        this.localBroker = localBroker;
     }
 
     /** Those of one topic; none unless it is read-only. */
@@ -38,7 +37,7 @@ public final class Copies {
             for (PartitionLeader leader : leaders(topic)) {
                 PartitionCopy copy =
                         byLeader.computeIfAbsent(
-                                leader, led -> new PartitionCopy(host, led, link, mirrored));
+                                leader, led -> new PartitionCopy(localBroker, led, link, mirrored));
                 TopicIdPartition id = leader.log().partition();
                 copy.update(
                         link,
@@ -52,7 +51,7 @@ public final class Copies {
 
     private List<PartitionLeader> leaders(TopicImage topic) {
         return IntStream.range(0, topic.partitions().size())
-                .filter(index -> topic.partitions().get(index).leader() == host.nodeId())
+                .filter(index -> topic.partitions().get(index).leader() == localBroker.nodeId())
                 .boxed()
                 .flatMap(index -> leader(topic, index).stream())
                 .toList();
@@ -60,7 +59,10 @@ public final class Copies {
 
     private Optional<PartitionLeader> leader(TopicImage topic, int index) {
         try {
-            return Optional.of(host.partitions().leaderOf(new TopicIdPartition(topic.id(), index)))
+            return Optional.of(
+                            localBroker
+                                    .partitions()
+                                    .leaderOf(new TopicIdPartition(topic.id(), index)))
                     .filter(
                             leader ->
                                     leader.leaderEpoch()
@@ -103,11 +105,12 @@ public final class Copies {
                 .removeIf(
                         leader ->
                                 !leader.isLeading()
-                                        || host.image()
+                                        || localBroker
+                                                .image()
                                                 .topic(leader.topicId())
                                                 .filter(TopicImage::isReadOnly)
                                                 .isEmpty());
-        MetadataImage image = host.image();
+        MetadataImage image = localBroker.image();
         List<MirrorMetrics.Sample> samples = new ArrayList<>();
         for (String mirror : image.mirrors().links().keySet()) {
             List<MirrorPartition> led =

@@ -2,7 +2,6 @@ package io.kq.mirror.fetch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
@@ -57,13 +56,13 @@ public final class LedLog implements CopyLog {
 
     private static final int DISK_FREE_PERCENT_MIN = 20;
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final PartitionLeader leader;
     private final AtomicLong unreplicatedBytes = new AtomicLong();
     private CompletableFuture<Long> deletion = CompletableFuture.completedFuture(0L);
 
-    LedLog(FeatureHost host, PartitionLeader leader) {
-        this.host = host;
+    LedLog(LocalBroker localBroker, PartitionLeader leader) {
+        this.localBroker = localBroker;
         this.leader = leader;
     }
 
@@ -171,7 +170,7 @@ public final class LedLog implements CopyLog {
 
     @Override
     public OptionalLong tombstoneMillis() {
-        return host
+        return localBroker
                 .image()
                 .topic(leader.topicId())
                 .map(TopicImage::configs)
@@ -183,7 +182,7 @@ public final class LedLog implements CopyLog {
 
     @Override
     public void append(List<BatchBytes> batches) {
-        Turn turn = new Turn(host.clock());
+        Turn turn = new Turn(localBroker.clock());
         for (int from = 0; from < batches.size(); ) {
             List<PendingAppend> offers = new ArrayList<>();
             for (BatchBytes batch :
@@ -231,11 +230,11 @@ public final class LedLog implements CopyLog {
 
     /** A tiered backlog can be larger than the disks, which other topics need too. */
     boolean awaitsUploads() {
-        MetadataImage image = host.image();
+        MetadataImage image = localBroker.image();
         PartitionLog log = leader.log();
         if (image.topic(leader.topicId()).filter(TopicImage::isTiered).isEmpty()
                 || log.sizeBytes() < UPLOAD_BACKLOG_BYTES
-                || host.dataDirectories().stream()
+                || localBroker.dataDirectories().stream()
                         .map(DiskSpace::of)
                         .noneMatch(LedLog::isFilling)) {
             return false;
@@ -271,7 +270,8 @@ public final class LedLog implements CopyLog {
                     ProducerState state = requireNonNull(states.get(producerId));
                     // After a failure, the transaction is still open at the next call.
                     var unused =
-                            host.requests()
+                            localBroker
+                                    .requests()
                                     .log()
                                     .producers()
                                     .abort(

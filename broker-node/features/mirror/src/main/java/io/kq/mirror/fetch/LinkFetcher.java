@@ -1,7 +1,5 @@
 package io.kq.mirror.fetch;
 
-import io.kq.broker.config.MirrorKeys;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.Capability;
@@ -33,7 +31,7 @@ public final class LinkFetcher implements Worker.Loop {
     private static final Duration TICK = Duration.ofMillis(200);
     private static final Duration METADATA_INTERVAL = Duration.ofSeconds(1);
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final MirrorLink link;
     private final Copies copies;
     private final Source source;
@@ -46,28 +44,27 @@ public final class LinkFetcher implements Worker.Loop {
     private record Running(BrokerFetcher fetcher, Worker worker, SourceFile file) {}
 
     public LinkFetcher(
-            FeatureHost host,
+            LocalBroker localBroker,
             MirrorLink link,
             Copies copies,
             SchemaWatch.Cluster cluster,
             Cancellation cancellation) {
-        this.host = host;
+        this.localBroker = localBroker;
         this.link = link;
         this.copies = copies;
-        this.source =
-                new Source(
-                        MirrorKeys.directory(host.settings().started()), link.name(), cancellation);
-        this.rate = new BacklogRate(link.selection().bytesPerSecond(), host.clock().nanoTime());
-        this.schemas = new SchemaWatch(cluster, host.clock(), link.name());
+        this.source = new Source(localBroker.sourceDirectory(), link.name(), cancellation);
+        this.rate =
+                new BacklogRate(link.selection().bytesPerSecond(), localBroker.clock().nanoTime());
+        this.schemas = new SchemaWatch(cluster, localBroker.clock(), link.name());
     }
 
     @Override
     public Duration step() {
-        MetadataImage image = host.image();
+        MetadataImage image = localBroker.image();
         Map<PartitionCopy, TopicImage> led = new LinkedHashMap<>();
         image.topicsOf(link.name())
                 .forEach(topic -> copies.of(topic, image).forEach(copy -> led.put(copy, topic)));
-        long now = host.clock().nanoTime();
+        long now = localBroker.clock().nanoTime();
         if (led.isEmpty()) {
             end();
         } else if (!led.keySet().equals(routed)
@@ -82,7 +79,10 @@ public final class LinkFetcher implements Worker.Loop {
                         .forEach(
                                 copy ->
                                         copy.retry(
-                                                "Node " + host.nodeId() + ": " + e.getMessage()));
+                                                "Node "
+                                                        + localBroker.nodeId()
+                                                        + ": "
+                                                        + e.getMessage()));
             }
         }
         if (!fetchers.isEmpty()) {
@@ -96,7 +96,7 @@ public final class LinkFetcher implements Worker.Loop {
     private boolean requiresSchemas(SourceFile file) {
         return file.find(RemoteCluster.REGISTRY_URL).isPresent()
                 && !link.selection().skipped().contains(Part.SCHEMAS)
-                && host.image().cluster().supports(Capability.MIRROR_SAFEGUARDS);
+                && localBroker.image().cluster().supports(Capability.MIRROR_SAFEGUARDS);
     }
 
     private void route(Map<PartitionCopy, TopicImage> led) {
@@ -135,9 +135,8 @@ public final class LinkFetcher implements Worker.Loop {
         Cancellation own = new Cancellation();
         BrokerFetcher fetcher =
                 new BrokerFetcher(
-                        host,
-                        new Source(
-                                MirrorKeys.directory(host.settings().started()), link.name(), own),
+                        localBroker,
+                        new Source(localBroker.sourceDirectory(), link.name(), own),
                         rate,
                         schemas,
                         routes);

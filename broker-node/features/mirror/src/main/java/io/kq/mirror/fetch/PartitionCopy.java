@@ -1,6 +1,5 @@
 package io.kq.mirror.fetch;
 
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.Watermarks;
 import io.kq.mirror.source.Fetched;
@@ -74,12 +73,13 @@ final class PartitionCopy {
             boolean committedOnly,
             CopiedSchemas schemas) {}
 
-    PartitionCopy(FeatureHost host, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
+    PartitionCopy(
+            LocalBroker localBroker, PartitionLeader leader, MirrorLink link, MirroredTopic topic) {
         this.leader = leader;
-        this.log = new LedLog(host, leader);
+        this.log = new LedLog(localBroker, leader);
         this.cursor = new CopyCursor(log, link.salt(), topic.sinceMillis(), topic.firstEpoch());
-        this.gate = new SchemaGate(BrokerFetcher.fetchBytesMax(host));
-        this.clock = host.clock();
+        this.gate = new SchemaGate(BrokerFetcher.fetchBytesMax(localBroker));
+        this.clock = localBroker.clock();
         this.link = link;
         this.retryNanos = clock.nanoTime();
     }

@@ -4,7 +4,6 @@ import io.kq.broker.access.AccessConfig;
 import io.kq.broker.config.MirrorKeys;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.ShareGroupKeys;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigResource;
@@ -31,26 +30,28 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 
 /** Reaches the cluster through this node's request layer. */
-public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation cancellation)
+public record NodeCluster(
+        LocalController controller, LazyRegistry schemas, Cancellation cancellation)
         implements LocalCluster {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     @Override
     public MetadataImage image() {
-        return host.image();
+        return controller.image();
     }
 
     @Override
     public <R> R submit(MetadataOperation<R> operation) {
         cancellation.check();
-        MetadataQuorum quorum = host.quorum().get().orElseThrow(CancellationException::new);
+        MetadataQuorum quorum = controller.quorum().get().orElseThrow(CancellationException::new);
         R reply = cancellation.await(quorum.submit(Optional.empty(), operation));
         awaitImage();
         return reply;
     }
 
     private void awaitImage() {
-        long index = host.quorum().get().orElseThrow(CancellationException::new).image().index();
+        long index =
+                controller.quorum().get().orElseThrow(CancellationException::new).image().index();
         while (image().index() < index) {
             pause(Duration.ofMillis(1));
         }
@@ -60,7 +61,8 @@ public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation c
     public void alterConfigs(ConfigResource resource, List<ConfigEdit> edits) {
         call(
                 context ->
-                        host.requests()
+                        controller
+                                .requests()
                                 .admin()
                                 .configs()
                                 .alter(context, newRequestId(), resource, edits, false));
@@ -70,12 +72,18 @@ public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation c
     @Override
     public void deleteTopic(TopicImage topic) {
         DeleteTopic deletion = new DeleteTopic(topic.name(), Optional.of(topic.id()), false);
-        call(context -> host.requests().admin().topics().delete(context, newRequestId(), deletion));
+        call(
+                context ->
+                        controller
+                                .requests()
+                                .admin()
+                                .topics()
+                                .delete(context, newRequestId(), deletion));
     }
 
     @Override
     public LocalGroups groups() {
-        return new NodeGroups(this, host.requests().groups());
+        return new NodeGroups(this, controller.requests().groups());
     }
 
     @Override
@@ -85,12 +93,12 @@ public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation c
 
     @Override
     public boolean enforcesAcls() {
-        return host.requests().security().acls().isEnforced();
+        return controller.requests().security().acls().isEnforced();
     }
 
     @Override
     public AccessSettings accessSettings() {
-        AccessConfig access = AccessConfig.of(host.settings().started());
+        AccessConfig access = AccessConfig.of(controller.settings().started());
         return new AccessSettings(
                 Optional.of(access.allowsIfNoAcl()),
                 Optional.of(access.superUsers()),
@@ -100,43 +108,45 @@ public record NodeCluster(FeatureHost host, LazyRegistry schemas, Cancellation c
 
     @Override
     public Map<TopicConfig, String> topicDefaults() {
-        return host.partitions().topicSettings().defaults();
+        return controller.topicSettings().get().defaults();
     }
 
     @Override
     public long retentionHoldMillis() {
-        return ShareGroupKeys.retentionHoldMillis(host.settings().now(), image());
+        return ShareGroupKeys.retentionHoldMillis(controller.settings().now(), image());
     }
 
     @Override
     public int defaultReplicationFactor() {
-        return new TopicDefaults(1, host.settings().now().get(NodeKeys.DEFAULT_REPLICATION_FACTOR))
+        return new TopicDefaults(
+                        1, controller.settings().now().get(NodeKeys.DEFAULT_REPLICATION_FACTOR))
                 .replicationFactor(image().replicaHosts().size());
     }
 
     @Override
     public boolean hasObjectStore() {
-        return host.tiering().isPresent();
+        return controller.hasObjectStore();
     }
 
     @Override
     public Duration syncInterval() {
-        return host.settings().started().get(MirrorKeys.SYNC_INTERVAL);
+        return controller.settings().started().get(MirrorKeys.SYNC_INTERVAL);
     }
 
     @Override
     public RemoteCluster openSource(String mirror) {
-        return new Source(MirrorKeys.directory(host.settings().started()), mirror, cancellation);
+        return new Source(
+                MirrorKeys.directory(controller.settings().started()), mirror, cancellation);
     }
 
     @Override
     public UUID newRequestId() {
-        return host.requests().admin().changes().newRequestId();
+        return controller.requests().admin().changes().newRequestId();
     }
 
     @Override
     public Clock clock() {
-        return host.clock();
+        return controller.clock();
     }
 
     @Override

@@ -39,7 +39,7 @@ record NodeGroups(NodeCluster node, GroupRequests groups) implements LocalGroups
 
     @Override
     public List<String> transactionalIds() {
-        TransactionAdmin admin = node.host().requests().transactions().admin();
+        TransactionAdmin admin = node.controller().requests().transactions().admin();
         List<String> ids = new ArrayList<>();
         List<TransactionAdmin.Listed> page;
         do {

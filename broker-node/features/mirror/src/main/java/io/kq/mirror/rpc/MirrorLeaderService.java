@@ -1,7 +1,6 @@
 package io.kq.mirror.rpc;
 
 import io.grpc.stub.StreamObserver;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.rpc.Answers;
 import io.kq.internal.v1.CompareCopiesRequest;
 import io.kq.internal.v1.CompareCopiesResponse;
@@ -10,6 +9,7 @@ import io.kq.internal.v1.DescribeCopiesResponse;
 import io.kq.internal.v1.MirrorLeaderServiceGrpc;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.mirror.fetch.Copies;
+import io.kq.mirror.fetch.LocalBroker;
 import io.kq.mirror.verify.LeaderComparison;
 import io.kq.mirror.work.Tasks;
 import io.kq.protocol.ErrorCode;
@@ -31,14 +31,14 @@ public final class MirrorLeaderService extends MirrorLeaderServiceGrpc.MirrorLea
     private static final Duration METADATA_TIMEOUT = Duration.ofSeconds(2);
     private static final int QUEUE_MAX = 64;
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final Copies copies;
     private final Tasks comparisons;
 
     private final ExecutorService threads = Threads.refusing("kq-mirror-status", 2, QUEUE_MAX);
 
-    public MirrorLeaderService(FeatureHost host, Copies copies, Tasks comparisons) {
-        this.host = host;
+    public MirrorLeaderService(LocalBroker localBroker, Copies copies, Tasks comparisons) {
+        this.localBroker = localBroker;
         this.copies = copies;
         this.comparisons = comparisons;
     }
@@ -46,7 +46,7 @@ public final class MirrorLeaderService extends MirrorLeaderServiceGrpc.MirrorLea
     @Override
     public void describeCopies(
             DescribeCopiesRequest request, StreamObserver<DescribeCopiesResponse> observer) {
-        long deadlineNanos = host.clock().nanoTime() + METADATA_TIMEOUT.toNanos();
+        long deadlineNanos = localBroker.clock().nanoTime() + METADATA_TIMEOUT.toNanos();
         try {
             Answers.unary(
                     observer,
@@ -61,14 +61,14 @@ public final class MirrorLeaderService extends MirrorLeaderServiceGrpc.MirrorLea
     }
 
     private DescribeCopiesResponse describe(DescribeCopiesRequest request, long deadlineNanos) {
-        while (host.image().index() < request.getMetadataIndex()) {
-            if (threads.isShutdown() || host.clock().nanoTime() - deadlineNanos > 0) {
+        while (localBroker.image().index() < request.getMetadataIndex()) {
+            if (threads.isShutdown() || localBroker.clock().nanoTime() - deadlineNanos > 0) {
                 throw new RejectedException(
                         ErrorCode.NOT_READY, "This node's metadata are behind.");
             }
             LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
         }
-        MetadataImage image = host.image();
+        MetadataImage image = localBroker.image();
         return DescribeCopiesResponse.newBuilder()
                 .addAllPartitions(
                         request.getTopicsList().stream()
@@ -90,7 +90,7 @@ public final class MirrorLeaderService extends MirrorLeaderServiceGrpc.MirrorLea
                         comparisons.start(
                                 MirrorService.taskId(request.getTaskId()),
                                 task ->
-                                        new LeaderComparison(host, task)
+                                        new LeaderComparison(localBroker, task)
                                                 .run(request.getMirror(), partitions)),
                 task ->
                         CompareCopiesResponse.newBuilder()

@@ -1,6 +1,9 @@
 package io.kq.mirror.schemas;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kq.runtime.Clock;
+import io.kq.runtime.TokenBucket;
 import io.kq.schema.copy.RegistryTransport;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,8 +12,8 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Spaces the requests to a source's registry, whose rate limit the applications share. Any thread.
@@ -20,7 +23,8 @@ final class RequestPacer {
     private static final long SPACING_MIN_NANOS = Duration.ofMillis(25).toNanos();
 
     private static final long SPACING_MAX_NANOS = Duration.ofSeconds(1).toNanos();
-    private static final long BURST_NANOS = Duration.ofMillis(500).toNanos();
+    private static final Duration BURST = Duration.ofMillis(500);
+    private static final long NANOS_PER_SECOND = Duration.ofSeconds(1).toNanos();
 
     /** Each request shortens the spacing by this part of it. */
     private static final int RECOVERY_DIVISOR = 128;
@@ -33,8 +37,8 @@ final class RequestPacer {
     /** Guarded by this. */
     private long spacingNanos = SPACING_MIN_NANOS;
 
-    /** When the next request may start. Guarded by this. */
-    private OptionalLong nextNanos = OptionalLong.empty();
+    /** A token is a nanosecond, and a request costs the spacing. Guarded by this. */
+    private @Nullable TokenBucket bucket;
 
     /** The transport with waits before its requests. It repeats those that get status 429. */
     RegistryTransport paced(RegistryTransport transport, Clock clock, Consumer<Duration> pause) {
@@ -54,22 +58,28 @@ final class RequestPacer {
     }
 
     private synchronized Duration reserve(long nowNanos, long deadlineNanos) throws IOException {
-        long wait = Math.max(-BURST_NANOS, nextNanos.orElse(nowNanos - BURST_NANOS) - nowNanos);
+        if (bucket == null) {
+            bucket = fullBucket(nowNanos);
+        }
+        long wait = bucket.debtNanos(nowNanos);
         if (wait > deadlineNanos - nowNanos) {
             throw new IOException("status 429 for more than " + WAIT_MAX.toSeconds() + " s");
         }
-        nextNanos = OptionalLong.of(nowNanos + wait + spacingNanos);
+        bucket.take((double) spacingNanos, nowNanos);
         spacingNanos = Math.max(SPACING_MIN_NANOS, spacingNanos - spacingNanos / RECOVERY_DIVISOR);
-        return Duration.ofNanos(Math.max(0, wait));
+        return Duration.ofNanos(wait);
     }
 
     private synchronized void backOff(long nowNanos, Duration retryAfter) {
         spacingNanos = Math.min(SPACING_MAX_NANOS, 2 * spacingNanos);
-        nextNanos =
-                OptionalLong.of(
-                        nowNanos
-                                + Math.max(
-                                        retryAfter.toNanos(), nextNanos.orElseThrow() - nowNanos));
+        if (requireNonNull(bucket).debtNanos(nowNanos) < retryAfter.toNanos()) {
+            bucket = fullBucket(nowNanos);
+            bucket.take((double) BURST.plus(retryAfter).toNanos(), nowNanos);
+        }
+    }
+
+    private static TokenBucket fullBucket(long nowNanos) {
+        return new TokenBucket((double) NANOS_PER_SECOND, BURST, nowNanos);
     }
 
     /** The header has seconds or a date (RFC 9110, section 10.2.3). */

@@ -1,7 +1,5 @@
 package io.kq.mirror.verify;
 
-import io.kq.broker.config.MirrorKeys;
-import io.kq.broker.feature.FeatureHost;
 import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.LeaderLog;
 import io.kq.broker.partition.PartitionLeader;
@@ -10,6 +8,7 @@ import io.kq.log.remote.read.RemoteMissException;
 import io.kq.log.slice.LogSlice;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.fetch.LedLog;
+import io.kq.mirror.fetch.LocalBroker;
 import io.kq.mirror.source.Fetched;
 import io.kq.mirror.source.Source;
 import io.kq.mirror.source.SourceCluster;
@@ -52,7 +51,7 @@ public final class LeaderComparison {
 
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-    private final FeatureHost host;
+    private final LocalBroker localBroker;
     private final Task task;
 
     /** Null before the first read, and after a failed one. */
@@ -61,8 +60,8 @@ public final class LeaderComparison {
     /** Since the last successful read, so that an absent source is waited for only once. */
     private int retryCount;
 
-    public LeaderComparison(FeatureHost host, Task task) {
-        this.host = host;
+    public LeaderComparison(LocalBroker localBroker, Task task) {
+        this.localBroker = localBroker;
         this.task = task;
     }
 
@@ -75,12 +74,9 @@ public final class LeaderComparison {
         List<MirrorPartition> trimmed = new ArrayList<>();
         long completed = 0;
         try (Source source =
-                new Source(
-                        MirrorKeys.directory(host.settings().started()),
-                        mirror,
-                        task.cancellation())) {
+                new Source(localBroker.sourceDirectory(), mirror, task.cancellation())) {
             SourceConnection connection = source.connection();
-            MirrorLink link = host.image().mirrors().require(mirror);
+            MirrorLink link = localBroker.image().mirrors().require(mirror);
             for (MirrorPartition one : partitions) {
                 try {
                     LogComparison logs = comparison(connection, link, one, completed);
@@ -93,7 +89,7 @@ public final class LeaderComparison {
                 completed += one.sourceEndOffset();
             }
         } catch (SourceException e) {
-            report.differs("Node " + host.nodeId() + " compared nothing: " + e.getMessage());
+            report.differs("Node " + localBroker.nodeId() + " compared nothing: " + e.getMessage());
         }
         return report.finished("", trimmed);
     }
@@ -103,7 +99,8 @@ public final class LeaderComparison {
         TopicPartition partition = one.partition();
 
         TopicImage topic =
-                host.image()
+                localBroker
+                        .image()
                         .topic(partition.topic())
                         .filter(found -> found.mirror().isPresent())
                         .orElseThrow(
@@ -111,13 +108,15 @@ public final class LeaderComparison {
                                         new RejectedException(
                                                 ErrorCode.TOPIC_NOT_FOUND, "It was deleted."));
         PartitionLeader leader =
-                host.partitions().leaderOf(new TopicIdPartition(topic.id(), partition.partition()));
+                localBroker
+                        .partitions()
+                        .leaderOf(new TopicIdPartition(topic.id(), partition.partition()));
         LogComparison.Rules rules =
                 new LogComparison.Rules(
                         one.sourceEndOffset(),
                         leader.log().config().compacted(),
                         !topic.mirror().orElseThrow().followsLogStart(),
-                        host.memory().count(HeapLimit.MIRROR_COMPARED_KEYS));
+                        localBroker.memory().count(HeapLimit.MIRROR_COMPARED_KEYS));
         return new LogComparison(
                 offset -> readRetrying(connection, link, partition, offset),
                 offset -> readCopy(leader.reads(), offset),
@@ -162,7 +161,8 @@ public final class LeaderComparison {
         boolean decided = true;
         int waitMillis = 0;
         long deadlineNanos =
-                host.clock().nanoTime() + connection.backlogWait().toNanos() * FULL_WAITS_MAX;
+                localBroker.clock().nanoTime()
+                        + connection.backlogWait().toNanos() * FULL_WAITS_MAX;
         for (int attempt = 0; attempt < EMPTY_RESPONSES_MAX; attempt++) {
             SourceConnection.Limits limits =
                     new SourceConnection.Limits(waitMillis, READ_BYTES, READ_BYTES, decided);
@@ -191,7 +191,7 @@ public final class LeaderComparison {
                         : new SourceException(why);
             } else if (fetched.records().hasRemaining() || offset >= fetched.highWatermark()) {
                 return new Chunk(fetched, decided);
-            } else if (waitMillis > 0 && host.clock().nanoTime() - deadlineNanos > 0) {
+            } else if (waitMillis > 0 && localBroker.clock().nanoTime() - deadlineNanos > 0) {
                 break;
             } else {
                 decided = offset < fetched.stableOffset();
