@@ -3,7 +3,7 @@ package io.kq.metadata;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.codec.BatchCodec;
+import io.kq.metadata.codec.StateHash;
 import io.kq.metadata.image.MetadataImage;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,12 +59,12 @@ class SingleVoterIT {
             quorum.start(0);
             quorum.bringUp(0);
             quorum.create("kept");
-            long hash = BatchCodec.stateHash(quorum.controller().image());
+            long hash = StateHash.of(quorum.controller().image());
             quorum.stop(0);
             assertThat(snapshots(quorum)).hasSize(1);
             assertThat(quorum.faults).isEmpty();
             QuorumVoter again = quorum.start(0);
-            assertThat(BatchCodec.stateHash(again.image())).isEqualTo(hash);
+            assertThat(StateHash.of(again.image())).isEqualTo(hash);
         }
     }
 

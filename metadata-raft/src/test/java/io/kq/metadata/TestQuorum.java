@@ -2,7 +2,7 @@ package io.kq.metadata;
 
 import static io.kq.runtime.Eventually.eventually;
 
-import io.kq.metadata.codec.BatchCodec;
+import io.kq.metadata.codec.StateHash;
 import io.kq.metadata.completion.TransactionEnvironment;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe;
 import io.kq.metadata.controller.ControllerConfig;
@@ -90,6 +90,23 @@ final class TestQuorum implements AutoCloseable {
         }
     }
 
+    private RaftConfig raftConfig(Voter voter, List<Voter> founders) {
+        RaftConfig usual =
+                RaftConfig.of(founders, raftDirectory(voter.nodeId()), voter.host(), voter.port())
+                        .withElectionTimeout(Duration.ofMillis(600));
+        return new RaftConfig(
+                usual.voters(),
+                usual.directory(),
+                usual.bindHost(),
+                usual.bindPort(),
+                usual.electionTimeoutMin(),
+                usual.electionTimeoutMax(),
+                snapshotThreshold,
+                usual.shardCount(),
+                usual.heapBytes(),
+                usual.tls());
+    }
+
     private QuorumVoter start(Voter voter, List<Voter> founders) throws IOException {
         int id = voter.nodeId();
         MetadataConfig config =
@@ -97,9 +114,7 @@ final class TestQuorum implements AutoCloseable {
                         CLUSTER,
                         id,
                         voter.directoryId(),
-                        RaftConfig.of(founders, raftDirectory(id), voter.host(), voter.port())
-                                .withElectionTimeout(Duration.ofMillis(600))
-                                .withSnapshotThreshold(snapshotThreshold),
+                        raftConfig(voter, founders),
                         ControllerConfig.DEFAULT.withBrokerSession(Duration.ofSeconds(60)),
                         Optional.empty());
         BrokerProbe silent = broker -> CompletableFuture.completedFuture(BrokerProbe.Answer.SILENT);
@@ -242,7 +257,7 @@ final class TestQuorum implements AutoCloseable {
                 "the same state on " + running.keySet(),
                 () ->
                         running.values().stream()
-                                        .map(v -> BatchCodec.stateHash(v.image()))
+                                        .map(v -> StateHash.of(v.image()))
                                         .distinct()
                                         .count()
                                 == 1);

@@ -3,7 +3,7 @@ package io.kq.metadata;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.metadata.codec.BatchCodec;
+import io.kq.metadata.codec.StateHash;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.TopicCreation;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ class ThreeVotersIT {
                                                     v.controller().nodeId()
                                                             == quorum.idOf(controller)));
             assertThat(controller.status().voters()).hasSize(3).allMatch(v -> v.up());
-            assertThat(BatchCodec.stateHash(controller.image())).isNotZero();
+            assertThat(StateHash.of(controller.image())).isNotZero();
             assertThat(quorum.faults).isEmpty();
         }
     }

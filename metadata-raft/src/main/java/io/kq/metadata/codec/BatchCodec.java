@@ -4,8 +4,6 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.kq.metadata.image.ImageRecords;
-import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import java.io.EOFException;
@@ -15,11 +13,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /**
  * Batches and records to bytes and back. Equal values give equal bytes (map entries are sorted).
@@ -82,26 +77,6 @@ public final class BatchCodec {
         return record.getSerializedSize() == 0
                 ? Optional.empty()
                 : Optional.of(FromProto.record(record));
-    }
-
-    /**
-     * A checksum over the whole state, its place in the log included: equal on all nodes that
-     * applied the same entry (invariant M5). Cost grows with the image.
-     */
-    public static long stateHash(MetadataImage image) {
-        CRC32C records = new CRC32C();
-        OutputStream out = new CheckedOutputStream(OutputStream.nullOutputStream(), records);
-        try {
-            Iterator<MetadataRecord> all = ImageRecords.of(image);
-            while (all.hasNext()) {
-                writeRecord(all.next(), out);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        CRC32C place = new CRC32C();
-        place.update(ByteBuffer.allocate(16).putLong(image.index()).putLong(image.term()).flip());
-        return place.getValue() << 32 | records.getValue();
     }
 
     static io.kq.internal.v1.MetadataBatch toProto(MetadataBatch batch) {

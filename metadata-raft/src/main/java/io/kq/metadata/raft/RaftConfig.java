@@ -80,21 +80,6 @@ public record RaftConfig(
                 tls);
     }
 
-    /** A copy that takes a snapshot after this many entries. */
-    public RaftConfig withSnapshotThreshold(int threshold) {
-        return new RaftConfig(
-                voters,
-                directory,
-                bindHost,
-                bindPort,
-                electionTimeoutMin,
-                electionTimeoutMax,
-                threshold,
-                shardCount,
-                heapBytes,
-                tls);
-    }
-
     /** A copy for a heap of this size and this many coordination shards. */
     public RaftConfig withMemory(long heap, int shards) {
         return new RaftConfig(

@@ -3,6 +3,7 @@ package io.kq.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.metadata.codec.BatchCodec;
+import io.kq.metadata.codec.StateHash;
 import io.kq.metadata.controller.BrokerSessions.BrokerProbe.Answer;
 import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.decision.MetadataOperation;
@@ -372,7 +373,7 @@ class MetadataSimulationTest {
         private void checkAgreement() {
             quorum.nodes.forEach(SimulatedQuorum.Node::applyAll);
             Set<Long> hashes = new HashSet<>();
-            quorum.nodes.forEach(node -> hashes.add(BatchCodec.stateHash(node.image)));
+            quorum.nodes.forEach(node -> hashes.add(StateHash.of(node.image)));
             assertThat(hashes).as("M5: state hash").hasSize(1);
             assertThat(quorum.nodes.get(0).image).isEqualTo(quorum.nodes.get(1).image);
         }
@@ -380,7 +381,7 @@ class MetadataSimulationTest {
         /** M5: a snapshot and the tail of the log make what all of the log makes. */
         private void checkSnapshots() {
             assertThat(snapshots).isNotEmpty();
-            long expected = BatchCodec.stateHash(quorum.nodes.get(0).image);
+            long expected = StateHash.of(quorum.nodes.get(0).image);
             for (MetadataImage snapshot : snapshots) {
                 List<MetadataRecord> records = new ArrayList<>();
                 ImageRecords.of(snapshot).forEachRemaining(records::add);
@@ -392,7 +393,7 @@ class MetadataSimulationTest {
                     MetadataBatch batch = BatchCodec.decode(ByteBuffer.wrap(entry.batch()));
                     image = ImageTransition.apply(image, batch, i, entry.term()).after();
                 }
-                assertThat(BatchCodec.stateHash(image)).isEqualTo(expected);
+                assertThat(StateHash.of(image)).isEqualTo(expected);
             }
         }
 

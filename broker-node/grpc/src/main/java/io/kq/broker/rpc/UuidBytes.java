@@ -3,34 +3,31 @@ package io.kq.broker.rpc;
 import com.google.protobuf.ByteString;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
-import java.nio.ByteBuffer;
+import io.kq.protocol.rpc.TopicIds;
 import java.util.UUID;
 
-/** A UUID as 16 bytes, most significant first. */
+/**
+ * The ids in requests, in the encoding of {@link TopicIds}. A wrong length is the sender's error.
+ */
 public final class UuidBytes {
-
-    private static final int SIZE = 16;
 
     private UuidBytes() {}
 
     public static ByteString of(UUID id) {
-        ByteBuffer bytes = ByteBuffer.allocate(SIZE);
-        bytes.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits()).flip();
-        return ByteString.copyFrom(bytes);
+        return TopicIds.toBytes(id);
     }
 
     /**
      * Reads one.
      *
-     * @param field for the refusal
+     * @param field the name for the error message
      * @throws RejectedException INVALID_ARGUMENT
      */
     public static UUID parse(ByteString bytes, String field) {
-        if (bytes.size() != SIZE) {
+        if (bytes.size() != TopicIds.SIZE_BYTES) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT, field + " is not an id of 16 bytes");
         }
-        ByteBuffer buffer = bytes.asReadOnlyByteBuffer();
-        return new UUID(buffer.getLong(), buffer.getLong());
+        return TopicIds.fromBytes(bytes);
     }
 }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Appends producers' batches to the partitions that this node leads.
@@ -125,6 +126,27 @@ public final class BatchAppender {
         if (stored.sizeBytes() != append.batch().sizeBytes()) {
             flush(leader);
         }
+    }
+
+    /**
+     * Validates a batch that is too expensive for an event loop, waits until the schema rules and
+     * the holders admit it, and appends it in an iteration of its own. Call it on a worker, and do
+     * not use this appender until the result completes.
+     *
+     * @throws RejectedException the batch is invalid. As with a failed result, its listener is not
+     *     called.
+     */
+    CompletableFuture<Void> checkAndAppend(PartitionLeader leader, Append append) {
+        BatchBytes stored =
+                leader.validator().validate(append.batch(), resources.clock().epochMillis());
+        return resources
+                .admit(leader, stored)
+                .thenRun(
+                        () -> {
+                            begin();
+                            add(leader, append, stored);
+                            end();
+                        });
     }
 
     /** Adds a batch that has passed all checks except those of the leader and its log. */

@@ -98,20 +98,8 @@ final class HeldBatches {
     }
 
     private CompletableFuture<Void> checkAndAppend(QueuedBatch held) {
-        BatchBytes stored =
-                held.leader()
-                        .validator()
-                        .validate(held.append().batch(), resources.clock().epochMillis());
-        return resources
-                .admit(held.leader(), stored)
-                .thenRun(
-                        () -> {
-                            BatchAppender appender =
-                                    new BatchAppender(resources, ProduceRules.GRPC, transactions);
-                            appender.begin();
-                            appender.add(held.leader(), held.append(), stored);
-                            appender.end();
-                        });
+        return new BatchAppender(resources, ProduceRules.GRPC, transactions)
+                .checkAndAppend(held.leader(), held.append());
     }
 
     /**

@@ -180,24 +180,8 @@ public final class ProducePipeline {
     private void appendOnWorker(Deferred deferred) {
         var unused =
                 CompletableFuture.completedFuture(deferred)
-                        .thenCompose(this::checkAndAppend)
+                        .thenCompose(next -> appender.checkAndAppend(next.leader(), next.append()))
                         .whenComplete((done, failure) -> resume(deferred, failure));
-    }
-
-    private CompletableFuture<Void> checkAndAppend(Deferred deferred) {
-        Append append = deferred.append();
-        BatchBytes stored =
-                deferred.leader()
-                        .validator()
-                        .validate(append.batch(), resources.clock().epochMillis());
-        return resources
-                .admit(deferred.leader(), stored)
-                .thenRun(
-                        () -> {
-                            appender.begin();
-                            appender.add(deferred.leader(), append, stored);
-                            appender.end();
-                        });
     }
 
     private void resume(Deferred deferred, @Nullable Throwable failure) {
