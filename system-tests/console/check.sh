@@ -53,6 +53,7 @@ dev=$!
 await_ready "$home/balance.log"
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/balance.mjs" || status=1
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/tiers.mjs" || status=1
+KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/holds.mjs" || status=1
 kill "$dev"
 wait "$dev"
 KQ=$KQ DATA=$home/mirrors PORT=$base SHOTS=$home/shots node "$home/mirrors.mjs" || status=1

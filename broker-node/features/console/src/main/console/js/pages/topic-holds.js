@@ -1,5 +1,6 @@
 // @ts-check
 // Who keeps a topic's records beyond their retention or compaction.
+import { command, line } from "../command.js";
 import { h } from "../dom.js";
 import { bytes } from "../format.js";
 
@@ -15,7 +16,7 @@ import { bytes } from "../format.js";
  * @property {string} release
  */
 
-const COLUMNS = ["Partition", "Holder", "Stops", "From offset", "Size", "Release"];
+const COLUMNS = ["Partition", "Holder", "Stops", "From offset", "Size"];
 
 /** @param {Hold} hold */
 function row(hold) {
@@ -23,23 +24,27 @@ function row(hold) {
   const stops = hold.compaction ? "compaction" : "retention";
   return h("tr", {},
     h("th", { scope: "row" }, hold.partition),
-    h("td", {}, `${hold.kind.replaceAll("_", " ")} ${hold.name}`),
+    h("td", {}, `${hold.kind.replaceAll("_", " ")} ${hold.name}`.trim()),
     h("td", {}, hold.kind === "unreported" ? "–" : stops),
     h("td", {}, offset),
-    h("td", {}, bytes(Number(hold.bytes))),
-    h("td", {}, h("code", {}, hold.release)));
+    h("td", {}, bytes(Number(hold.bytes))));
 }
 
 /**
  * The section for one page of partitions; nothing if no record is held.
  * @param {Hold[]} holds
+ * @param {string} address of this cluster, which the commands must name
  */
-export function holdSection(holds) {
+export function holdSection(holds, address) {
   if (!holds.length) return null;
+  const addressOption = line([], address).slice("kq".length);
+  const releases = new Set(holds.map((hold) => hold.release).filter(Boolean));
   return h("section", {},
     h("h2", {}, "Held records"),
     h("div", { class: "wide" }, h("table", {},
       h("caption", { class: "unseen" }, "Holds by partition"),
       h("thead", {}, h("tr", {}, COLUMNS.map((text) => h("th", { scope: "col" }, text)))),
-      h("tbody", {}, holds.map(row)))));
+      h("tbody", {}, holds.map(row)))),
+    releases.size > 0 && h("p", { class: "muted" }, "To give the records up, or to see why they are held:"),
+    [...releases].map((release) => command(release + addressOption)));
 }

@@ -160,7 +160,7 @@ export default function topic(app, name) {
           h("p", { class: "lead" }, plural(partitions.length, "partition"), " ", trouble(summary(partitions))),
           map(partitions),
           legend(partitions),
-          holdSection(app.body(holds())?.holds ?? []),
+          holdSection(app.body(holds())?.holds ?? [], app.address()),
           tierSection(app.body(tiers())?.partitions ?? []),
           h("section", { class: "card" },
             h("h2", {}, "Records produced"),

@@ -27,7 +27,7 @@ public record ApiCall(
 
     private static final int PAGE_SIZE = 200;
 
-    private static final int WATCHED_MAX = 8;
+    private static final int WATCHED_MAX = 12;
 
     public ApiCall {
         path = List.copyOf(path);
