@@ -1,5 +1,6 @@
 package io.kq.broker.partition.simulation;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
@@ -44,6 +45,7 @@ class ReplicationSimulationTest {
     }
 
     @Test
+    @Tag("heavy")
     void holdsItsInvariantsThroughAutomaticUncleanElections() {
         Set<Fault> focus =
                 EnumSet.of(
@@ -57,6 +59,7 @@ class ReplicationSimulationTest {
 
     /** Together these have undone deletions, and lost records that a replica still had. */
     @Test
+    @Tag("heavy")
     void holdsItsInvariantsThroughRestoredVolumesDeletionsAndUncleanElections() {
         Set<Fault> focus = Fault.parse("UNCLEAN_ELECTION,RESTORED_VOLUME,TRIM,KILL");
         Map<Sometimes, Integer> seen = new EnumMap<>(Sometimes.class);
@@ -68,6 +71,7 @@ class ReplicationSimulationTest {
 
     /** The local start moves, and the log start stays. */
     @Test
+    @Tag("heavy")
     void holdsItsInvariantsWithARemoteTier() {
         assertThat(
                         run(
@@ -77,6 +81,7 @@ class ReplicationSimulationTest {
     }
 
     @Test
+    @Tag("heavy")
     void holdsItsInvariantsThroughLostSegments() {
         assertThat(run("LOST_LOG_START,TRIM,KILL,POWER_CUT_OF_ALL", 100))
                 .containsKey(Sometimes.LED_BY_THE_LARGEST_LOG);
@@ -84,6 +89,7 @@ class ReplicationSimulationTest {
 
     /** The winner of one unclean election has lost segments that the winner of the next one has. */
     @Test
+    @Tag("heavy")
     void lostSegmentsAreNoDeletionAfterASecondUncleanElection() {
         assertThat(run("LOST_LOG_START,UNCLEAN_ELECTION,KILL", 200))
                 .containsKey(Sometimes.LED_BY_THE_LARGEST_LOG);
