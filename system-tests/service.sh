@@ -82,7 +82,7 @@ settings="sed -i 's|^data.dirs=.*|data.dirs=/var/lib/kq|' /etc/kq/kq.properties"
 check "installed as docs/deploy/install.md says" "cd / && set -e; ${steps/systemctl enable/$settings; systemctl enable}"
 kq=/opt/kq/bin/kq
 check "is healthy" "$kq cluster health"
-check "is its user's, and keeps its data to itself" '[[ $(stat -c %U%a /var/lib/kq/meta.properties) == kq640 ]]'
+check "is its user's, and keeps its data to itself" '[[ $(stat -c %U%a /var/lib/kq/meta.properties) == kq600 ]]'
 check "takes a record" "$kq topics --create --if-not-exists --topic t && echo one | $kq produce --topic t"
 within systemctl kill -s KILL kq
 check "killed, it starts again and has the record" "$kq consume --topic t --from-beginning --max-messages 1 --timeout-ms 5000 | grep -qx one"
