@@ -73,7 +73,7 @@ for other in FORMER NEXT; do # distributions of other checkouts: upgrade.sh
   if [[ -n ${!other-} ]]; then render "${other,,}" "${!other%/deploy/target/*}" "$overlay"; fi
 done
 # Two certificates for each node, of one authority: the second ones are there to be renewed to.
-certify() { "$KQ" certs dev --dir "$1" --nodes 5 --client admin --client alice --host kq --host '*.kq-headless.kq.svc.cluster.local' --host '*.kq.example.org' >/dev/null 2>&1; }
+certify() { "$KQ" certs dev --dir "$1" --nodes 5 --client admin --client alice --host kq --host '*.kq-headless' --host '*.kq-headless.kq.svc.cluster.local' --host '*.kq.example.org' >/dev/null 2>&1; }
 { certify "$work/certificates" && cp -r "$work/certificates" "$work/renewed" && rm "$work"/renewed/node-* && certify "$work/renewed"; } ||
   refuse "no certificates can be made" "$KQ certs dev --dir /tmp/certs"
 
