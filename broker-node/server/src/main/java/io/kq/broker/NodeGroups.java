@@ -6,10 +6,12 @@ import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.LiveShareConfig;
 import io.kq.broker.config.Settings;
 import io.kq.broker.config.ShareGroupKeys;
+import io.kq.broker.config.StreamsGroupKeys;
 import io.kq.broker.feature.StopSequence;
 import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.offsets.OffsetsExport;
 import io.kq.broker.partition.PartitionRegistry;
+import io.kq.broker.request.admin.TopicCatalog;
 import io.kq.broker.request.group.ClusterPositions;
 import io.kq.broker.request.group.Coordinators;
 import io.kq.broker.request.group.GroupRequests;
@@ -40,9 +42,13 @@ final class NodeGroups {
     private NodeGroups() {}
 
     /** The node's group operations. Also starts the export of their offsets. */
-    static GroupRequests start(NodeContext node, PartitionRegistry partitions, StopSequence stop) {
+    static GroupRequests start(
+            NodeContext node,
+            PartitionRegistry partitions,
+            TopicCatalog topics,
+            StopSequence stop) {
         exportOffsets(node, partitions, stop);
-        GroupRequests requests = requests(node);
+        GroupRequests requests = requests(node, topics);
         node.server().serveNodesEarly(new ShareCoordinatorService(requests.share()));
         return requests;
     }
@@ -60,7 +66,7 @@ final class NodeGroups {
     }
 
     /** The operations over this node's coordinators and, through its channels, the others'. */
-    private static GroupRequests requests(NodeContext node) {
+    private static GroupRequests requests(NodeContext node, TopicCatalog topics) {
         MetadataSource metadata = node.metadata();
         Coordinators coordinators =
                 new Coordinators(
@@ -76,6 +82,7 @@ final class NodeGroups {
                 new GrpcLogStarts(node.nodeId(), node.channels()),
                 node.timers(),
                 settings(node.settings(), metadata),
+                topics::createInternal,
                 node.environment().random(),
                 node.clock());
     }
@@ -94,7 +101,12 @@ final class NodeGroups {
                                 metadata.image().groupConfigs().of(groupId),
                                 live.now(),
                                 intervalIsTimeout),
-                groupId -> shareSettings(metadata.image().groupConfigs().of(groupId), live.now()));
+                groupId -> shareSettings(metadata.image().groupConfigs().of(groupId), live.now()),
+                groupId ->
+                        StreamsGroupKeys.settings(
+                                metadata.image().groupConfigs().of(groupId),
+                                live.now(),
+                                HEARTBEAT_AFTER_CHANGE_MILLIS));
     }
 
     private static ShareHeartbeat.Settings shareSettings(

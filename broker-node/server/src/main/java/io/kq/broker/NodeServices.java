@@ -114,7 +114,7 @@ record NodeServices(
         AdminOperations admin = NodeAdmin.start(node, describer, waits, storage, partitions);
         NodeStores.start(node, storage);
         Balancer balancer = NodeBalancer.start(node, storage, partitions, stop);
-        GroupRequests groups = NodeGroups.start(node, partitions, stop);
+        GroupRequests groups = NodeGroups.start(node, partitions, admin.catalog(), stop);
         admin.deletedTopics().usePositions(NodeGroups.positions(node, groups));
         NodeTransactions transactions = NodeTransactions.of(node, groups);
         LogOperations logOperations = logOperations(transactions);

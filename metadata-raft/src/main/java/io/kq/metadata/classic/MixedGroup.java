@@ -56,7 +56,7 @@ public final class MixedGroup {
         if (error != GroupError.NONE) {
             return failed(sessions, error, caller.id());
         }
-        if (subscription.isEmpty()) {
+        if (subscription.isEmpty() || group.streams().isPresent()) {
             return failed(sessions, GroupError.INCONSISTENT_GROUP_PROTOCOL, caller.id());
         }
         if (known.isEmpty() && group.memberCount() >= request.settings().membersMax()) {

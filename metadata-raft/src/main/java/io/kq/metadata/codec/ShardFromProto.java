@@ -27,6 +27,7 @@ import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.SortedCopy;
@@ -64,6 +65,9 @@ final class ShardFromProto {
                             proto.getShareChanged().getMemberId(),
                             partitions(proto.getShareChanged().getPartitionsList()));
             case SHARE_REMOVED -> new ShareRemoved(group, proto.getShareRemoved().getMemberId());
+            case STREAMS_GROUP_CHANGED ->
+                    new StreamsGroupChanged(
+                            group, StreamsCodec.decode(proto.getStreamsGroupChanged()));
             case TOPICS_KNOWN -> new TopicsKnown(group, topics(proto.getTopicsKnown()));
             case OFFSETS_COMMITTED -> offsets(group, proto.getOffsetsCommitted());
             case OFFSETS_REMOVED ->
@@ -137,25 +141,35 @@ final class ShardFromProto {
     }
 
     private static GroupMember member(MemberChangedRecord proto) {
-        return GroupMember.of(
-                proto.getMemberId(),
-                new MemberInfo(
-                        proto.getInstanceId(),
-                        proto.getClientId(),
-                        proto.getClientHost(),
-                        new Subscription(
-                                SortedCopy.setOf(proto.getTopicNamesList()),
-                                proto.getTopicPattern()),
-                        proto.getAssignor(),
-                        new Timeouts(proto.getSessionTimeoutMs(), proto.getRebalanceTimeoutMs()),
-                        ClassicCodec.decodeProtocols(proto.getClassicProtocolsList()),
-                        proto.hasAclClient()
-                                ? Optional.of(AclClientCodec.fromProto(proto.getAclClient()))
-                                : Optional.empty()),
-                proto.getEpoch(),
-                proto.getVersion(),
-                owned(proto.getAssignedList()),
-                owned(proto.getRevokingList()));
+        GroupMember member =
+                GroupMember.of(
+                        proto.getMemberId(),
+                        new MemberInfo(
+                                proto.getInstanceId(),
+                                proto.getClientId(),
+                                proto.getClientHost(),
+                                new Subscription(
+                                        SortedCopy.setOf(proto.getTopicNamesList()),
+                                        proto.getTopicPattern()),
+                                proto.getAssignor(),
+                                new Timeouts(
+                                        proto.getSessionTimeoutMs(), proto.getRebalanceTimeoutMs()),
+                                ClassicCodec.decodeProtocols(proto.getClassicProtocolsList()),
+                                proto.hasAclClient()
+                                        ? Optional.of(
+                                                AclClientCodec.fromProto(proto.getAclClient()))
+                                        : Optional.empty(),
+                                proto.hasStreams()
+                                        ? Optional.of(
+                                                StreamsCodec.decodeProfile(proto.getStreams()))
+                                        : Optional.empty()),
+                        proto.getEpoch(),
+                        proto.getVersion(),
+                        owned(proto.getAssignedList()),
+                        owned(proto.getRevokingList()));
+        return proto.hasStreams()
+                ? member.withTasks(StreamsCodec.decodeTasks(proto.getStreams()))
+                : member;
     }
 
     private static Map<TopicIdPartition, Integer> owned(List<OwnedPartitionsRecord> proto) {

@@ -32,6 +32,7 @@ import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.metadata.shard.TransactionRecord;
@@ -94,6 +95,9 @@ final class ShardToProto {
     private static MemberChangedRecord member(GroupMember member) {
         MemberChangedRecord.Builder proto = MemberChangedRecord.newBuilder();
         member.info().aclClient().map(AclClientCodec::toProto).ifPresent(proto::setAclClient);
+        member.info()
+                .streams()
+                .ifPresent(one -> proto.setStreams(StreamsCodec.encode(one, member.tasks())));
         return proto.setMemberId(member.id())
                 .setInstanceId(member.info().instanceId())
                 .setClientId(member.info().clientId())
@@ -199,6 +203,12 @@ final class ShardToProto {
         public io.kq.internal.v1.ShardRecord.Builder onShareRemoved(ShareRemoved record) {
             return proto.setShareRemoved(
                     ShareRemovedRecord.newBuilder().setMemberId(record.memberId()));
+        }
+
+        @Override
+        public io.kq.internal.v1.ShardRecord.Builder onStreamsGroupChanged(
+                StreamsGroupChanged record) {
+            return proto.setStreamsGroupChanged(StreamsCodec.encode(record.streams()));
         }
 
         @Override

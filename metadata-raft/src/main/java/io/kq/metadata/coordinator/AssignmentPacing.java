@@ -16,8 +16,8 @@ import java.util.Set;
 /**
  * Keeps the target assignments of a consumer group an interval apart, so that a burst of changes
  * moves partitions once. The interval is the shortest that a member asks for. Only polling members
- * ask for one, so a group with a gRPC or classic member is never delayed. Soft state of one
- * coordinator term; loop thread only.
+ * ask for one, so a group with a gRPC or classic member is never delayed. A streams group also
+ * delays its first assignment. Soft state of one coordinator term; loop thread only.
  */
 final class AssignmentPacing {
 
@@ -34,6 +34,9 @@ final class AssignmentPacing {
 
     /** When each group with an interval got its last target. */
     private final Map<String, Long> assignedNanos = new HashMap<>();
+
+    /** When the initial delay of each starting streams group ends. */
+    private final Map<String, Long> startNanos = new HashMap<>();
 
     /** The groups that may be waiting for a target. */
     private final Set<String> delayed = new LinkedHashSet<>();
@@ -55,14 +58,22 @@ final class AssignmentPacing {
     /** Whether the last assignment is too recent for one that {@code change} may cause. */
     boolean delays(GroupChange change) {
         ConsumerGroup before = change.before();
-        return !before.isEmpty() && isTooEarly(before.id(), change.memberIds());
+        return before.isEmpty()
+                ? !change.initialDelay().isZero()
+                : !change.memberIds().isEmpty() && isTooEarly(before.id(), change.memberIds());
     }
 
-    /** The change from {@code before} to {@code after} is part of the next log entry. */
-    void onAccepted(ConsumerGroup before, ConsumerGroup after) {
-        if (after.epoch() == before.epoch()) {
+    /** The change that leads to {@code after} is part of the next log entry. */
+    void onAccepted(GroupChange change, ConsumerGroup after) {
+        if (after.epoch() == change.before().epoch()) {
             return;
         }
+        if (after.isAssignmentDelayed()) {
+            startNanos.put(after.id(), clock.nanoTime() + change.initialDelay().toNanos());
+            assignedNanos.remove(after.id());
+            return;
+        }
+        startNanos.remove(after.id());
         if (interval(after.id(), after.members().keySet()).isZero()) {
             assignedNanos.remove(after.id());
         } else {
@@ -81,6 +92,7 @@ final class AssignmentPacing {
     List<String> due(ShardImage image) {
         long now = clock.nanoTime();
         assignedNanos.values().removeIf(assigned -> now - assigned >= REMEMBERED.toNanos());
+        startNanos.values().removeIf(start -> now - start >= 0);
         List<String> due = new ArrayList<>();
         for (String groupId : List.copyOf(delayed)) {
             Optional<ConsumerGroup> group = ifDelayed(groupId, image);
@@ -98,6 +110,10 @@ final class AssignmentPacing {
     }
 
     private boolean isTooEarly(String groupId, Set<String> memberIds) {
+        Long start = startNanos.get(groupId);
+        if (start != null && clock.nanoTime() - start < 0) {
+            return true;
+        }
         Long assigned = assignedNanos.get(groupId);
         return assigned != null
                 && clock.nanoTime() - assigned < interval(groupId, memberIds).toNanos();

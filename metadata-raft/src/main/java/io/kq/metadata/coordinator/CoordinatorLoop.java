@@ -206,7 +206,7 @@ public final class CoordinatorLoop implements AutoCloseable {
                         (coordinator, reply) -> {
                             coordinator.sessions().joins(membership);
                             coordinator.pacing().onJoinStarted(membership, stream);
-                            if (!membership.known()) {
+                            if (!membership.known() && membership.streams().isEmpty()) {
                                 coordinator.classic().upgrade(membership.groupId());
                             }
                             coordinator.enqueue(ports.decisions().join(membership), reply);
@@ -311,7 +311,10 @@ public final class CoordinatorLoop implements AutoCloseable {
                                 : activeCoordinator
                                         .sessions()
                                         .activity(ports.clock().nanoTime())
-                                        .plus(activeCoordinator.classic().activity()),
+                                        .plus(activeCoordinator.classic().activity())
+                                        .plus(
+                                                GroupActivity.ofStreams(
+                                                        committed(), ports.clock().epochMillis())),
                 ports.loop()::submit);
     }
 

@@ -10,6 +10,7 @@ import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.MemberInfo;
 import io.kq.metadata.group.PatternMatches;
+import io.kq.metadata.group.StreamsAdmission;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.shard.CommittedOffset;
@@ -21,6 +22,7 @@ import io.kq.metadata.shard.ShardRecord.GroupRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
+import io.kq.metadata.streams.StreamsState;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -38,6 +40,7 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Creates the operations on a shard's consumer groups and offsets, and checks the shard's limits.
@@ -214,7 +217,7 @@ public final class GroupDecisions {
                             change.before(), membership.memberId(), membership.info().instanceId());
                 }
                 change.requirePatternLimits(membership.memberId(), membership.info(), topics());
-                change.join(membership.memberId(), membership.info());
+                change.join(membership.memberId(), membership.info(), membership.streams());
                 change.joinedWith(membership.resetsOffsets());
             }
 
@@ -223,7 +226,9 @@ public final class GroupDecisions {
                 if (group instanceof ClassicGroup other
                         && !other.isEmpty()
                         && !membership.known()) {
-                    throw CoordinatorErrors.classicGroup(other);
+                    throw membership.streams().isPresent()
+                            ? StreamsAdmission.otherProtocol(other.id(), "classic")
+                            : CoordinatorErrors.classicGroup(other);
                 }
             }
 
@@ -281,6 +286,18 @@ public final class GroupDecisions {
                         throw CoordinatorErrors.unknownMember(groupId, memberId);
                     }
                     change.released(memberId, version);
+                });
+    }
+
+    /** Updates the state of a streams group for one of its members. Ignores any other caller. */
+    public GroupOperation<Boolean> changeStreams(
+            String groupId, String memberId, UnaryOperator<StreamsState> update) {
+        return change(
+                groupId,
+                change -> {
+                    if (change.has(memberId)) {
+                        change.updateStreams(update);
+                    }
                 });
     }
 

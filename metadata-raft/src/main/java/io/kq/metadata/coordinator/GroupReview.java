@@ -76,6 +76,7 @@ final class GroupReview {
         ConsumerGroup group = known.ifConsumer().orElseGet(() -> ConsumerGroup.empty(groupId));
         TopicIndex topics = ports.decisions().topics();
         return known.topics().isBehind(topics)
+                || group.hasStaleProblem(topics)
                 || known.ifShare()
                         .filter(share -> ShareOffsetRules.isBehind(share, topics))
                         .isPresent()

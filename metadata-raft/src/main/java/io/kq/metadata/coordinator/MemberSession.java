@@ -121,7 +121,7 @@ final class MemberSession {
      */
     void tell(GroupImage group, GroupMember member, long nowNanos) {
         info = member.info();
-        if (member.revoking().isEmpty()) {
+        if (!member.isRevoking()) {
             revokingSinceNanos = null;
         } else if (revokingSinceNanos == null) {
             revokingSinceNanos = nowNanos;

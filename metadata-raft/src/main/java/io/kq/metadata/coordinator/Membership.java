@@ -1,6 +1,8 @@
 package io.kq.metadata.coordinator;
 
 import io.kq.metadata.group.MemberInfo;
+import io.kq.metadata.streams.StreamsJoin;
+import java.util.Optional;
 
 /**
  * A request to join a consumer group.
@@ -9,9 +11,24 @@ import io.kq.metadata.group.MemberInfo;
  *     so that it learns that it has lost its partitions (rule 4)
  * @param resetsOffsets the client's offset reset policy also applies to new partitions, which
  *     otherwise start at offset 0 (rule 19)
+ * @param streams present in the first join of a member of a streams group
  */
 public record Membership(
-        String groupId, String memberId, boolean known, MemberInfo info, boolean resetsOffsets) {
+        String groupId,
+        String memberId,
+        boolean known,
+        MemberInfo info,
+        boolean resetsOffsets,
+        Optional<StreamsJoin> streams) {
+    /** A join without a topology. */
+    public Membership(
+            String groupId,
+            String memberId,
+            boolean known,
+            MemberInfo info,
+            boolean resetsOffsets) {
+        this(groupId, memberId, known, info, resetsOffsets, Optional.empty());
+    }
 
     /** A member that reads new partitions from their start. */
     public Membership(String groupId, String memberId, boolean known, MemberInfo info) {

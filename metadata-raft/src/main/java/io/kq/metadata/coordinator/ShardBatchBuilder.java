@@ -264,7 +264,7 @@ final class ShardBatchBuilder {
             change.addAll(decisions.knownTopicsUpdate(current, pending.change, after));
             change.addAll(pending.besides);
             if (tryAddRecords(change)) {
-                pacing.onAccepted(pending.change.before(), after);
+                pacing.onAccepted(pending.change, after);
                 responses.add(
                         () -> pending.replies.forEach(reply -> reply.onChanged().accept(after)));
             } else {

@@ -102,7 +102,12 @@ final class TopicSweep {
                 image,
                 removed,
                 consumer(group -> !Collections.disjoint(group.partitionCounts().keySet(), removed)),
-                known -> !changed.byName().isEmpty() && maySubscribeTo(known, changed));
+                // A streams group also depends on changelog topics, to which nobody subscribes.
+                consumer(group -> !group.isEmpty() && group.streams().isPresent())
+                        .or(
+                                known ->
+                                        !changed.byName().isEmpty()
+                                                && maySubscribeTo(known, changed)));
     }
 
     private static boolean maySubscribeTo(GroupImage known, TopicIndex changed) {

@@ -3,6 +3,10 @@ package io.kq.metadata.group;
 import io.kq.metadata.assignor.Assignors;
 import io.kq.metadata.assignor.Shares;
 import io.kq.metadata.group.MemberInfo.Subscription;
+import io.kq.metadata.streams.StreamsState;
+import io.kq.metadata.streams.TaskAssignor;
+import io.kq.metadata.streams.TopicLayout;
+import io.kq.metadata.streams.TopicProblem;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Collections;
 import java.util.Map;
@@ -21,6 +25,7 @@ import java.util.stream.Collectors;
  * @param partitionCounts of the topics that the target was made for
  * @param members by member id
  * @param target who should have what, once everybody has released what is not theirs any more
+ * @param streams present in a streams group (KIP-1071), whose members own whole tasks
  */
 public record ConsumerGroup(
         String id,
@@ -28,7 +33,8 @@ public record ConsumerGroup(
         String reason,
         Map<UUID, Integer> partitionCounts,
         SortedMap<String, GroupMember> members,
-        Shares target)
+        Shares target,
+        Optional<StreamsState> streams)
         implements Group {
 
     /**
@@ -40,6 +46,17 @@ public record ConsumerGroup(
     public ConsumerGroup {
         partitionCounts = Map.copyOf(partitionCounts);
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    /** A group that is not a streams group. */
+    public ConsumerGroup(
+            String id,
+            int epoch,
+            String reason,
+            Map<UUID, Integer> partitionCounts,
+            SortedMap<String, GroupMember> members,
+            Shares target) {
+        this(id, epoch, reason, partitionCounts, members, target, Optional.empty());
     }
 
     /** Without members. */
@@ -69,7 +86,7 @@ public record ConsumerGroup(
 
     @Override
     public ShareGroup asShare() {
-        throw GroupTypes.mismatch(id, "consumer", "share");
+        throw GroupTypes.mismatch(id, streams.isPresent() ? "streams" : "consumer", "share");
     }
 
     @Override
@@ -102,7 +119,29 @@ public record ConsumerGroup(
 
     /** The name of the assignor that most members want. */
     public String assignor() {
+        if (streams.isPresent()) {
+            return TaskAssignor.NAME;
+        }
         return Assignors.chosen(members.values().stream().map(m -> m.info().assignor()).toList());
+    }
+
+    /** Why a streams group with members has no tasks. */
+    public Optional<TopicProblem> topicProblem() {
+        return streams.flatMap(StreamsState::problem);
+    }
+
+    /** Whether it is a streams group whose stored problem no longer describes {@code topics}. */
+    public boolean hasStaleProblem(TopicIndex topics) {
+        return !isEmpty()
+                && streams.isPresent()
+                && !TopicLayout.of(streams.get().topology(), topics::partitionCount)
+                        .problem()
+                        .equals(topicProblem());
+    }
+
+    /** How many standbys each stateful task of a streams group gets. */
+    public int standbyReplicas() {
+        return StreamsChange.standbyReplicas(members.values());
     }
 
     /** What its members want to read, the same only once. */

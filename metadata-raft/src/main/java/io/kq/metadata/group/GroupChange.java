@@ -5,7 +5,10 @@ import io.kq.metadata.assignor.Assignors;
 import io.kq.metadata.assignor.GroupSpec;
 import io.kq.metadata.assignor.GroupSpec.MemberSpec;
 import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.streams.StreamsJoin;
+import io.kq.metadata.streams.StreamsState;
 import io.kq.protocol.TopicIdPartition;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +38,14 @@ public final class GroupChange {
     private final Set<UUID> goneTopics = new HashSet<>();
     private boolean joinedWithReset;
     private boolean joinedWithoutReset;
+    private Optional<StreamsState> streams;
+    private Duration initialDelay = Duration.ZERO;
 
     public GroupChange(ConsumerGroup before) {
         this.before = before;
         this.members = new TreeMap<>(before.members());
         this.target = before.target();
+        this.streams = before.streams();
         if (before.isAssignmentDelayed()) {
             reasons.add(before.reason().substring(ConsumerGroup.DELAYED.length()));
         }
@@ -50,6 +57,13 @@ public final class GroupChange {
      * no member any more (rule 5).
      */
     public GroupChange join(String memberId, MemberInfo info) {
+        return join(memberId, info, Optional.empty());
+    }
+
+    /** The same for a member that may bring a topology; see {@link StreamsAdmission#admit}. */
+    public GroupChange join(String memberId, MemberInfo info, Optional<StreamsJoin> join) {
+        streams = StreamsAdmission.admit(before.id(), streams, members.size(), info, join);
+        initialDelay = join.map(StreamsJoin::initialDelay).orElse(initialDelay);
         GroupMember known = members.get(memberId);
         GroupMember replaced = known == null ? instance(info.instanceId()) : null;
         if (known != null) {
@@ -82,7 +96,23 @@ public final class GroupChange {
      * @param did whether it remembers any now
      */
     public boolean remembersTopics(boolean did) {
+        if (streams.isPresent()) {
+            return false; // The application's own reset policy applies.
+        }
         return joinedWithoutReset || (did && !(joinedWithReset && before.members().isEmpty()));
+    }
+
+    /** Updates the state of a streams group. Has no effect in another group. */
+    public GroupChange updateStreams(UnaryOperator<StreamsState> update) {
+        streams = streams.map(update);
+        return this;
+    }
+
+    /** How long the first assignment waits, if this change starts a streams group. */
+    public Duration initialDelay() {
+        return before.isEmpty() && !members.isEmpty() && streams.isPresent()
+                ? initialDelay
+                : Duration.ZERO;
     }
 
     /** The group before all this. */
@@ -150,7 +180,7 @@ public final class GroupChange {
     public GroupChange released(String memberId, int version) {
         GroupMember member = members.get(memberId);
         if (member != null && member.version() == version) {
-            members.put(memberId, member.with(member.epoch(), member.assigned(), Map.of()));
+            members.put(memberId, member.released());
         }
         return this;
     }
@@ -170,6 +200,12 @@ public final class GroupChange {
     public ConsumerGroup done(TopicIndex topics) {
         GroupSpec spec = spec(topics);
         Map<UUID, Integer> counts = spec.partitionCounts();
+        Optional<StreamsChange> tasks = streamsChange(topics, counts);
+        if (tasks.isPresent()) {
+            return reasons.isEmpty()
+                    ? tasks.get().kept(before.epoch(), before.reason())
+                    : tasks.get().assigned(before.epoch() + 1, reason());
+        }
         ConsumerGroup next = group(before.epoch(), before.reason(), counts, target);
         if (!reasons.isEmpty()) {
             Assignor assignor = Assignors.of(next.assignor()).orElseThrow();
@@ -184,12 +220,26 @@ public final class GroupChange {
      */
     public Optional<ConsumerGroup> delayed(TopicIndex topics) {
         GroupSpec spec = spec(topics);
+        Optional<StreamsChange> tasks = streamsChange(topics, spec.partitionCounts());
         if (reasons.isEmpty()) {
             return Optional.empty();
         }
         String reason = ConsumerGroup.DELAYED + reasons.get(0);
+        if (tasks.isPresent()) {
+            // The first members need an epoch: 0 would mean that they are still joining.
+            int epoch = before.isEmpty() ? before.epoch() + 1 : before.epoch();
+            return Optional.of(tasks.get().kept(epoch, reason));
+        }
         Shares kept = stillSubscribed(spec.members());
         return Optional.of(handedOver(group(before.epoch(), reason, spec.partitionCounts(), kept)));
+    }
+
+    /** Empty unless it is a streams group, which has further reasons for an assignment. */
+    private Optional<StreamsChange> streamsChange(TopicIndex topics, Map<UUID, Integer> counts) {
+        Optional<StreamsChange> change =
+                streams.map(state -> new StreamsChange(before, state, members, topics, counts));
+        change.flatMap(StreamsChange::reason).ifPresent(why -> anewIf(reasons.isEmpty(), why));
+        return change;
     }
 
     /** The assignor's input. Changed topics are one more reason for an assignment. */

@@ -1,5 +1,6 @@
 package io.kq.metadata.group;
 
+import io.kq.metadata.streams.MemberTasks;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Collections;
 import java.util.HashMap;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param assigned what it may read, and the member epoch in which it got it
  * @param revoking what it has to release, and the same; its own until it says that it reads it no
  *     more
+ * @param tasks those of a member of a streams group, from which its partitions are derived
  */
 public record GroupMember(
         String id,
@@ -25,8 +27,8 @@ public record GroupMember(
         int epoch,
         int version,
         SortedMap<TopicIdPartition, Integer> assigned,
-        SortedMap<TopicIdPartition, Integer> revoking) {
-
+        SortedMap<TopicIdPartition, Integer> revoking,
+        MemberTasks tasks) {
     public GroupMember {
         assigned = sorted(assigned);
         revoking = sorted(revoking);
@@ -46,16 +48,23 @@ public record GroupMember(
             int version,
             Map<TopicIdPartition, Integer> assigned,
             Map<TopicIdPartition, Integer> revoking) {
-        return new GroupMember(id, info, epoch, version, sorted(assigned), sorted(revoking));
+        return new GroupMember(
+                id, info, epoch, version, sorted(assigned), sorted(revoking), MemberTasks.NONE);
+    }
+
+    /** The same member with these stored tasks. */
+    public GroupMember withTasks(MemberTasks stored) {
+        return new GroupMember(id, info, epoch, version, assigned, revoking, stored);
     }
 
     /** One that has just come, with nothing. */
     static GroupMember joining(String id, MemberInfo info) {
-        return new GroupMember(id, info, 0, 0, new TreeMap<>(), new TreeMap<>());
+        return new GroupMember(id, info, 0, 0, new TreeMap<>(), new TreeMap<>(), MemberTasks.NONE);
     }
 
     GroupMember with(MemberInfo said) {
-        return new GroupMember(id, said, epoch, version, assigned, revoking);
+        MemberTasks kept = info.isInProcessOf(said) ? tasks : tasks.restarted();
+        return new GroupMember(id, said, epoch, version, assigned, revoking, kept);
     }
 
     /**
@@ -64,7 +73,8 @@ public record GroupMember(
     GroupMember replacedBy(String newId, MemberInfo said, int since) {
         Map<TopicIdPartition, Integer> taken = new HashMap<>();
         owned().keySet().forEach(partition -> taken.put(partition, since));
-        return new GroupMember(newId, said, since, 0, sorted(taken), new TreeMap<>());
+        return new GroupMember(
+                newId, said, since, 0, sorted(taken), new TreeMap<>(), tasks.restarted());
     }
 
     /** The same with another assignment; the same one if nothing is different. */
@@ -72,7 +82,18 @@ public record GroupMember(
             int nextEpoch,
             Map<TopicIdPartition, Integer> nextAssigned,
             Map<TopicIdPartition, Integer> nextRevoking) {
-        return nextEpoch == epoch && nextAssigned.equals(assigned) && nextRevoking.equals(revoking)
+        return with(nextEpoch, nextAssigned, nextRevoking, tasks);
+    }
+
+    GroupMember with(
+            int nextEpoch,
+            Map<TopicIdPartition, Integer> nextAssigned,
+            Map<TopicIdPartition, Integer> nextRevoking,
+            MemberTasks nextTasks) {
+        return nextEpoch == epoch
+                        && nextAssigned.equals(assigned)
+                        && nextRevoking.equals(revoking)
+                        && nextTasks.equals(tasks)
                 ? this
                 : new GroupMember(
                         id,
@@ -80,12 +101,23 @@ public record GroupMember(
                         nextEpoch,
                         version + 1,
                         sorted(nextAssigned),
-                        sorted(nextRevoking));
+                        sorted(nextRevoking),
+                        nextTasks);
+    }
+
+    /** After it has given up all that it had to. */
+    GroupMember released() {
+        return with(epoch, assigned, Map.of(), tasks.released());
+    }
+
+    /** Whether it has partitions or tasks to give up. */
+    public boolean isRevoking() {
+        return !revoking.isEmpty() || !tasks.revoking().isEmpty();
     }
 
     /** In the group's next epoch with what it has, unless it has something to release. */
     public GroupMember inEpoch(int groupEpoch) {
-        return revoking.isEmpty() ? with(groupEpoch, assigned, revoking) : this;
+        return isRevoking() ? this : with(groupEpoch, assigned, revoking);
     }
 
     /** All that nobody else may be given, and since which member epoch it is this one's. */
@@ -103,6 +135,9 @@ public record GroupMember(
 
     /** Whether it has all that it should have by {@code share}, and nothing else. */
     boolean has(Set<TopicIdPartition> share, int groupEpoch) {
-        return epoch == groupEpoch && revoking.isEmpty() && assigned.keySet().equals(share);
+        return epoch == groupEpoch
+                && revoking.isEmpty()
+                && assigned.keySet().equals(share)
+                && tasks.isSettled();
     }
 }

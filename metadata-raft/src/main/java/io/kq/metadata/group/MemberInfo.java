@@ -1,5 +1,6 @@
 package io.kq.metadata.group;
 
+import io.kq.metadata.streams.StreamsProfile;
 import io.kq.protocol.acl.AclClient;
 import java.util.Collections;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
  * @param timeouts after which it is taken for dead
  * @param classicProtocols those of a member that speaks the classic protocol; otherwise none
  * @param aclClient its pattern matches only the topics that this client may describe; empty: all
+ * @param streams present for a member of a streams group
  */
 public record MemberInfo(
         String instanceId,
@@ -27,8 +29,8 @@ public record MemberInfo(
         String assignor,
         Timeouts timeouts,
         List<ClassicMember.Protocol> classicProtocols,
-        Optional<AclClient> aclClient) {
-
+        Optional<AclClient> aclClient,
+        Optional<StreamsProfile> streams) {
     public MemberInfo {
         classicProtocols = List.copyOf(classicProtocols);
         aclClient = subscription.topicPattern().isEmpty() ? Optional.empty() : aclClient;
@@ -51,6 +53,7 @@ public record MemberInfo(
                 assignor,
                 timeouts,
                 classicProtocols,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -98,7 +101,8 @@ public record MemberInfo(
                 assignor,
                 new Timeouts(sessionMillis, timeouts.rebalanceMillis()),
                 classicProtocols,
-                aclClient);
+                aclClient,
+                streams);
     }
 
     /** The same member with that {@link #aclClient}. */
@@ -111,7 +115,22 @@ public record MemberInfo(
                 assignor,
                 timeouts,
                 classicProtocols,
-                client);
+                client,
+                streams);
+    }
+
+    /** The same member with that {@link #streams} profile. */
+    public MemberInfo withStreams(Optional<StreamsProfile> profile) {
+        return new MemberInfo(
+                instanceId,
+                clientId,
+                clientHost,
+                subscription,
+                assignor,
+                timeouts,
+                classicProtocols,
+                aclClient,
+                profile);
     }
 
     /** Whether the member speaks the classic protocol, as during a migration. */
@@ -125,6 +144,14 @@ public record MemberInfo(
 
     /** Whether the same partitions would do for both. */
     boolean wantsTheSameAs(MemberInfo other) {
-        return subscription.equals(other.subscription) && assignor.equals(other.assignor);
+        return subscription.equals(other.subscription)
+                && assignor.equals(other.assignor)
+                && isInProcessOf(other);
+    }
+
+    /** False only for threads of different instances of a Kafka Streams application. */
+    boolean isInProcessOf(MemberInfo other) {
+        return streams.map(StreamsProfile::processId)
+                .equals(other.streams.map(StreamsProfile::processId));
     }
 }

@@ -80,6 +80,12 @@ public record TopicIndex(
         return new TopicIndex(byName, acls, names, other);
     }
 
+    /** A topic's partition count; 0 if it does not exist. */
+    public int partitionCount(String name) {
+        Topic topic = byName.get(name);
+        return topic == null ? 0 : topic.partitionCount();
+    }
+
     /** Of all topics. */
     public Set<UUID> ids() {
         return byName.values().stream().map(Topic::id).collect(Collectors.toSet());

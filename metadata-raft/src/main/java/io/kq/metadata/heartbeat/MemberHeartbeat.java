@@ -39,8 +39,14 @@ public record MemberHeartbeat(
      * The sender, as shown when the group is described.
      *
      * @param acls see {@link MemberInfo#aclClient}
+     * @param streams present if it speaks the streams protocol
      */
-    public record Client(String id, String host, Optional<AclClient> acls) {
+    public record Client(
+            String id, String host, Optional<AclClient> acls, Optional<StreamsClient> streams) {
+
+        public Client(String id, String host, Optional<AclClient> acls) {
+            this(id, host, acls, Optional.empty());
+        }
 
         public Client(String id, String host) {
             this(id, host, Optional.empty());
@@ -71,7 +77,7 @@ public record MemberHeartbeat(
                 memberId,
                 epoch,
                 instanceId,
-                new Client(client.id(), client.host(), acls),
+                new Client(client.id(), client.host(), acls, client.streams()),
                 changes,
                 owned);
     }
@@ -138,6 +144,11 @@ public record MemberHeartbeat(
 
     /** The member's settings after this heartbeat. */
     MemberInfo applyTo(MemberInfo known) {
+        return withChanges(known)
+                .withStreams(client.streams().flatMap(one -> one.applyTo(known.streams())));
+    }
+
+    private MemberInfo withChanges(MemberInfo known) {
         if (changes.equals(Changes.NONE)) {
             return known.with(client.acls());
         }

@@ -5,6 +5,7 @@ import io.kq.metadata.coordinator.MemberStream;
 import io.kq.metadata.coordinator.Membership;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo;
+import io.kq.metadata.group.StreamsAdmission;
 import io.kq.metadata.shard.CommittedOffset;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -119,6 +120,11 @@ final class PollingMember implements MemberStream {
     private synchronized CompletableFuture<Void> update(
             MemberHeartbeat heartbeat, int sessionMillis) {
         GroupMember member = member();
+        boolean isStreams = member.info().streams().isPresent();
+        if (isStreams != heartbeat.client().streams().isPresent()) {
+            throw StreamsAdmission.otherProtocol(
+                    identity.groupId(), isStreams ? "streams" : "consumer");
+        }
         if (heartbeat.epoch() == MemberHeartbeat.LEAVE_STATIC) {
             stopped = true;
             reconciliation.stopped();
@@ -230,8 +236,8 @@ final class PollingMember implements MemberStream {
         CompletableFuture<Void> waiting;
         CompletableFuture<Void> release;
         synchronized (this) {
-            current = member;
-            releaseIfRevoked(member);
+            current = TaskClaims.view(member);
+            releaseIfRevoked(current);
             release = releasedVersion == member.version() ? null : released;
             waiting = joinApplied ? attached : null;
             joinApplied = false;

@@ -144,8 +144,14 @@ public final class PollingMembers {
                 new PollingMember(
                         coordinator,
                         new Membership(
-                                groupId, heartbeat.memberId(), known, info, timing.resetsOffsets()),
-                        topicExists,
+                                groupId,
+                                heartbeat.memberId(),
+                                known,
+                                info,
+                                timing.resetsOffsets(),
+                                heartbeat.client().streams().flatMap(StreamsClient::join)),
+                        // A member can report a task whose topics are gone.
+                        info.streams().isPresent() ? claim -> true : topicExists,
                         this::remove);
         byMemberId.put(new Key(groupId, heartbeat.memberId()), member);
         if (info.isStatic()) {

@@ -92,6 +92,7 @@ public enum Capability {
                 + " are copied after a failover, raised retentions with `--keep-deleted`, and the"
                 + " differences that `failover` lists"),
 
+    STREAMS_GROUPS(10, "[streams groups](../develop/integrations.md#streams-groups)"),
     RECORDED_JOB_HOLDS(10, "recorded holds on jobs"),
     CONTROLLER_TERMS(10, "the detection of rolled-back metadata"),
     RESTORED_PRODUCERS(10, "the protection of a restored topic's producers"),

@@ -8,8 +8,11 @@ import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.streams.StreamsState;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +30,7 @@ final class ConsumerTransition {
     private int epoch;
     private String reason;
     private Map<UUID, Integer> partitionCounts;
+    private Optional<StreamsState> streams;
 
     ConsumerTransition(ConsumerGroup before) {
         this.groupId = before.id();
@@ -35,6 +39,7 @@ final class ConsumerTransition {
         this.epoch = before.epoch();
         this.reason = before.reason();
         this.partitionCounts = before.partitionCounts();
+        this.streams = before.streams();
     }
 
     void apply(GroupChanged changed) {
@@ -60,8 +65,12 @@ final class ConsumerTransition {
         target.remove(removed.memberId());
     }
 
+    void apply(StreamsGroupChanged changed) {
+        streams = changed.streams();
+    }
+
     ConsumerGroup done() {
         return new ConsumerGroup(
-                groupId, epoch, reason, partitionCounts, members, new Shares(target));
+                groupId, epoch, reason, partitionCounts, members, new Shares(target), streams);
     }
 }

@@ -8,6 +8,7 @@ import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +37,9 @@ public final class GroupRecords {
                             id, after.epoch(), after.reason(), after.partitionCounts(), atMillis));
         }
         boolean groupChanged = !records.isEmpty();
+        if (!before.streams().equals(after.streams())) {
+            records.add(new StreamsGroupChanged(id, after.streams()));
+        }
         before.members().keySet().stream()
                 .filter(member -> !after.members().containsKey(member))
                 .forEach(member -> records.add(new MemberRemoved(id, member)));

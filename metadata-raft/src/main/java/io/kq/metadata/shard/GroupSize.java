@@ -10,6 +10,7 @@ import io.kq.metadata.group.OpaqueBytes;
 import io.kq.metadata.group.ShareGroup;
 import io.kq.metadata.group.ShareGroupMember;
 import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.streams.StreamsSize;
 import io.kq.protocol.acl.AclClient;
 import java.util.Collection;
 import java.util.List;
@@ -86,10 +87,12 @@ public final class GroupSize {
     /** The heap that a consumer group's members and assignments take. */
     public static long of(ConsumerGroup group) {
         long bytes = (long) ELEMENT_BYTES * group.partitionCounts().size();
+        bytes += group.streams().map(StreamsSize::heap).orElse(0L);
         for (GroupMember member : group.members().values()) {
             MemberInfo info = member.info();
             bytes += MEMBER_BYTES + of(info.subscription().topicNames());
             bytes += protocols(info.classicProtocols());
+            bytes += info.streams().map(one -> StreamsSize.heap(one, member.tasks())).orElse(0L);
             bytes += of(info.aclClient().map(AclClient::tokenGroupNames).orElse(List.of()));
             bytes +=
                     of(

@@ -19,6 +19,7 @@ import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -96,6 +97,12 @@ final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
 
     @Override
     public GroupTransition onShareRemoved(ShareRemoved record) {
+        consumer().apply(record);
+        return this;
+    }
+
+    @Override
+    public GroupTransition onStreamsGroupChanged(StreamsGroupChanged record) {
         consumer().apply(record);
         return this;
     }

@@ -7,10 +7,12 @@ import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.group.OpaqueBytes;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.streams.StreamsState;
 import io.kq.metadata.transaction.TransactionKey;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclClient;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -27,6 +29,7 @@ public sealed interface ShardRecord
                 ShardRecord.MemberRemoved,
                 ShardRecord.ShareChanged,
                 ShardRecord.ShareRemoved,
+                ShardRecord.StreamsGroupChanged,
                 ShardRecord.TopicsKnown,
                 ShardRecord.OffsetsCommitted,
                 ShardRecord.OffsetsRemoved,
@@ -54,6 +57,8 @@ public sealed interface ShardRecord
         R onShareChanged(ShareChanged record);
 
         R onShareRemoved(ShareRemoved record);
+
+        R onStreamsGroupChanged(StreamsGroupChanged record);
 
         R onTopicsKnown(TopicsKnown record);
 
@@ -118,6 +123,9 @@ public sealed interface ShardRecord
     record MemberChanged(String groupId, GroupMember member) implements ShardRecord {
         @Override
         public int readableFrom() {
+            if (member.info().streams().isPresent()) {
+                return Capability.STREAMS_GROUPS.level();
+            }
             if (member.info().aclClient().filter(AclClient::rangesEnabled).isPresent()) {
                 return Capability.ADDRESS_RANGES.level();
             }
@@ -165,6 +173,20 @@ public sealed interface ShardRecord
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.onShareRemoved(this);
+        }
+    }
+
+    /** A consumer group becomes a streams group, changes as one, or ceases to be one. */
+    record StreamsGroupChanged(String groupId, Optional<StreamsState> streams)
+            implements ShardRecord {
+        @Override
+        public int readableFrom() {
+            return Capability.STREAMS_GROUPS.level();
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.onStreamsGroupChanged(this);
         }
     }
 

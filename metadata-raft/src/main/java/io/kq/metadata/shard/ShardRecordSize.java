@@ -21,6 +21,7 @@ import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
 import io.kq.metadata.shard.ShardRecord.ShareChanged;
 import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShareGroupRecord.ShareGroupAssignmentChanged;
 import io.kq.metadata.shard.ShareGroupRecord.ShareGroupChanged;
@@ -30,6 +31,7 @@ import io.kq.metadata.shard.ShareGroupRecord.ShareGroupTopicsChanged;
 import io.kq.metadata.shard.TransactionRecord.ParticipantsAdded;
 import io.kq.metadata.shard.TransactionRecord.TransactionChanged;
 import io.kq.metadata.shard.TransactionRecord.TransactionRemoved;
+import io.kq.metadata.streams.StreamsSize;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.acl.AclClient;
 import java.util.Collection;
@@ -82,8 +84,19 @@ public final class ShardRecordSize {
         long partitions = group.partitionCounts().values().stream().mapToLong(count -> count).sum();
         long topicEntries =
                 Math.min(partitions, (long) group.memberCount() * group.partitionCounts().size());
+        long tasks =
+                group.streams()
+                        .map(
+                                one ->
+                                        StreamsSize.ofAssignment(
+                                                one.topology(),
+                                                group.memberCount(),
+                                                partitions,
+                                                group.standbyReplicas()))
+                        .orElse(0L);
         // A partition can be added to a target and to a member.
         return bound(GroupRecords.snapshot(group, 0))
+                + tasks
                 + 2 * (TOPIC * topicEntries + PARTITION * partitions);
     }
 
@@ -141,6 +154,7 @@ public final class ShardRecordSize {
                         + text(info.subscription().topicPattern())
                         + texts(info.subscription().topicNames())
                         + protocols(info.classicProtocols());
+        bytes += info.streams().map(one -> StreamsSize.encoded(one, member.tasks())).orElse(0L);
         if (info.aclClient().isPresent()) {
             AclClient client = info.aclClient().get();
             bytes += FRAME + text(client.principal().name()) + text(client.address());
@@ -212,6 +226,11 @@ public final class ShardRecordSize {
         @Override
         public Long onShareRemoved(ShareRemoved record) {
             return text(record.memberId());
+        }
+
+        @Override
+        public Long onStreamsGroupChanged(StreamsGroupChanged record) {
+            return record.streams().map(StreamsSize::encoded).orElse(0L);
         }
 
         @Override

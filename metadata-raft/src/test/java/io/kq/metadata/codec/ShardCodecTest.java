@@ -42,6 +42,9 @@ import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShardRecordSize;
 import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.metadata.shard.TransactionRecord;
+import io.kq.metadata.streams.SampleTopologies;
+import io.kq.metadata.streams.StreamsState;
+import io.kq.metadata.streams.TopicProblem;
 import io.kq.metadata.transaction.Participants;
 import io.kq.metadata.transaction.ProducerEpoch;
 import io.kq.metadata.transaction.TransactionKey;
@@ -87,6 +90,18 @@ class ShardCodecTest {
                                     Map.of(A1, 1))),
                     new MemberRemoved("g", "n"),
                     new ShareChanged("g", "m", Set.of(A0, A1)),
+                    new ShardRecord.StreamsGroupChanged(
+                            "g",
+                            Optional.of(
+                                    new StreamsState(
+                                            SampleTopologies.COUNT,
+                                            Optional.of(
+                                                    new TopicProblem(
+                                                            TopicProblem.Kind
+                                                                    .MISSING_INTERNAL_TOPICS,
+                                                            "keyed")),
+                                            "denied",
+                                            "m"))),
                     new ShareRemoved("g", "n"),
                     new TopicsKnown(
                             "g",

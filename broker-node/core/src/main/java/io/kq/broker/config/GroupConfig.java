@@ -17,6 +17,13 @@ public enum GroupConfig {
     ASSIGNMENT_INTERVAL("consumer.assignment.interval.ms", GroupKeys.CONSUMER_ASSIGNMENT_INTERVAL),
     HEARTBEAT_INTERVAL("consumer.heartbeat.interval.ms", GroupKeys.CONSUMER_HEARTBEAT_INTERVAL),
     SESSION_TIMEOUT("consumer.session.timeout.ms", GroupKeys.CONSUMER_SESSION_TIMEOUT),
+    STREAMS_SESSION_TIMEOUT("streams.session.timeout.ms", StreamsGroupKeys.SESSION_TIMEOUT),
+    STREAMS_HEARTBEAT_INTERVAL(
+            "streams.heartbeat.interval.ms", StreamsGroupKeys.HEARTBEAT_INTERVAL),
+    STREAMS_ASSIGNMENT_INTERVAL(
+            "streams.assignment.interval.ms", StreamsGroupKeys.ASSIGNMENT_INTERVAL),
+    STREAMS_INITIAL_DELAY("streams.initial.rebalance.delay.ms", StreamsGroupKeys.INITIAL_DELAY),
+    STREAMS_STANDBY_REPLICAS("streams.num.standby.replicas", StreamsGroupKeys.STANDBY_REPLICAS),
     SHARE_SESSION_TIMEOUT(ShareGroupKeys.SESSION_TIMEOUT),
     SHARE_HEARTBEAT_INTERVAL(ShareGroupKeys.HEARTBEAT_INTERVAL),
     SHARE_ASSIGNMENT_INTERVAL(ShareGroupKeys.ASSIGNMENT_INTERVAL),
@@ -82,7 +89,7 @@ public enum GroupConfig {
     static final int HEARTBEATS_PER_SESSION_MIN = 3;
 
     /** Kafka's default interval, which clients are tested with. */
-    private static final int HEARTBEAT_AS_TIMEOUT_MILLIS = 5_000;
+    static final int HEARTBEAT_AS_TIMEOUT_MILLIS = 5_000;
 
     private static final int LOCK_MAX_MILLIS_0_3 = 60_000;
 
@@ -144,6 +151,9 @@ public enum GroupConfig {
     public int appliedFrom() {
         if (this == SHARE_FAIR_DELIVERY || this == SHARE_DELIVERY_DELAY || this == SHARE_ORDERING) {
             return Capability.JOB_SCHEDULING.level();
+        }
+        if (key.startsWith("streams.")) {
+            return Capability.STREAMS_GROUPS.level();
         }
         return key.startsWith("consumer.")
                 ? Capability.GROUP_CONFIGS.level()
@@ -279,17 +289,22 @@ public enum GroupConfig {
      * @throws RejectedException INVALID_CONFIG
      */
     public static void requireConsistent(Map<String, String> configs, Settings node) {
-        int interval = HEARTBEAT_INTERVAL.number(configs, node);
-        if (configs.containsKey(HEARTBEAT_INTERVAL.key)
-                && interval > heartbeatMillis(configs, node)) {
-            throw HEARTBEAT_INTERVAL.invalid(
-                    HEARTBEAT_INTERVAL.key
+        HEARTBEAT_INTERVAL.requireWithin(SESSION_TIMEOUT, configs, node);
+        STREAMS_HEARTBEAT_INTERVAL.requireWithin(STREAMS_SESSION_TIMEOUT, configs, node);
+    }
+
+    private void requireWithin(GroupConfig session, Map<String, String> configs, Settings node) {
+        int interval = number(configs, node);
+        if (configs.containsKey(key)
+                && interval > session.number(configs, node) / HEARTBEATS_PER_SESSION_MIN) {
+            throw invalid(
+                    key
                             + "="
                             + interval
                             + " is more than a third of "
-                            + SESSION_TIMEOUT.key
+                            + session.key
                             + "="
-                            + SESSION_TIMEOUT.number(configs, node)
+                            + session.number(configs, node)
                             + ".");
         }
     }

@@ -206,7 +206,12 @@ public final class KeyCatalog {
 
     /** All settings, in the order of the reference. */
     public static final List<ConfigKey<?>> ALL =
-            Stream.of(LISTED, ShareGroupKeys.ALL, RemoteKeys.ALL, TopicDefaultKeys.ALL)
+            Stream.of(
+                            LISTED,
+                            StreamsGroupKeys.ALL,
+                            ShareGroupKeys.ALL,
+                            RemoteKeys.ALL,
+                            TopicDefaultKeys.ALL)
                     .flatMap(List::stream)
                     .toList();
 

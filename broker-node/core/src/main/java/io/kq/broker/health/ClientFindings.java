@@ -132,6 +132,9 @@ final class ClientFindings {
                             groups.stalled(),
                             "on coordinator " + nodeId + "."));
         }
+        if (groups.notReady() > 0) {
+            findings.add(notReady(groups.notReady(), nodeId));
+        }
         boolean resuming =
                 isBefore(resumingUntil) || outageLength(now).compareTo(WorkAge.OVERDUE) >= 0;
         if (mayWarn && hadMembers && resuming && !outage.getAsBoolean()) {
@@ -146,6 +149,19 @@ final class ClientFindings {
                             "wait " + RESUMPTION.toSeconds() + " s"));
         }
         return findings;
+    }
+
+    private static Finding notReady(int count, int nodeId) {
+        return Finding.of(
+                FindingKind.STREAMS_NOT_READY,
+                count,
+                Phrases.count(count, "streams group", "has", "have")
+                        + " members but no tasks on coordinator "
+                        + nodeId
+                        + ".",
+                "The application processes nothing until its topics exist with the right partition"
+                        + " counts.",
+                "kq groups --describe --all-groups --state");
     }
 
     private static Finding waiting(FindingKind kind, int count, String where) {

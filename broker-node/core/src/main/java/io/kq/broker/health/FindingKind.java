@@ -64,6 +64,7 @@ public enum FindingKind {
     CONTROLLER_LACKS_LISTENER(Severity.WARNING, Area.NODES),
     NEWER_NODE_PROBLEM(Severity.WARNING, Area.NODES),
     GROUP_WAITING(Severity.NOTE, Area.SHARDS),
+    STREAMS_NOT_READY(Severity.NOTE, Area.SHARDS),
     LOCKS_INHERITED(Severity.NOTE, Area.PARTITIONS),
     RETENTION_HELD(Severity.NOTE, Area.PARTITIONS),
     NO_USERS(Severity.NOTE, Area.NODES),

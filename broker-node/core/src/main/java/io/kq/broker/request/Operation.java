@@ -75,6 +75,8 @@ public enum Operation {
     COMMIT_OFFSETS(Audit.SUMMED, named(READ, GROUP), named(READ, TOPIC)),
     /** As in Kafka, a member may subscribe to a topic that it may not read. */
     SHARE_HEARTBEAT(Audit.NONE, named(READ, GROUP), named(DESCRIBE, TOPIC)),
+    /** The topics are all those of the topology. Creating one is {@link #CREATE_TOPICS}. */
+    STREAMS_HEARTBEAT(Audit.NONE, named(READ, GROUP), named(DESCRIBE, TOPIC)),
     /** Acquiring records. Acknowledging them is {@link #GROUP_MEMBERSHIP}. */
     SHARE_FETCH(Audit.NONE, named(READ, GROUP), named(READ, TOPIC)),
     LEAVE_SHARE_GROUP(Audit.NONE, named(READ, GROUP)),

@@ -2,7 +2,7 @@ package io.kq.broker.kafka;
 
 /**
  * The release of Kafka that kq reports to tools, which enable features by it. 4.0 has KIP-848 and
- * transaction version 2; later ones would promise streams groups.
+ * transaction version 2; tools find later features, such as streams groups, by their own levels.
  */
 public final class KafkaRelease {
 

@@ -47,13 +47,13 @@ final class SecuritySettings {
                             "kq does not have this feature",
                             """
                             delegation.token.expiry.* delegation.token.max.lifetime.ms
-                            group.streams.*
                             sasl.kerberos.*
                             """),
                     group(
                             "Kafka's broker has no such setting either; the listeners decide",
                             "sasl.mechanism security.protocol ssl.enabled.mechanisms"),
                     group("kq's share groups do not need this setting", "group.share.*"),
+                    group("kq's streams groups do not have this setting", "group.streams.*"),
                     group(
                             "kq has tiered storage without plug-ins; see remote.storage.url",
                             "remote.log.* rsm.config.* rlmm.config.*"),

@@ -14,8 +14,8 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +37,7 @@ final class AutoCreation {
     /**
      * Kafka's internal topics: an empty topic with such a name would mislead tools that read it.
      */
-    private static final Set<String> RESERVED =
+    static final Set<String> RESERVED =
             Set.of(
                     OffsetsTopic.NAME,
                     "__transaction_state",
@@ -70,11 +70,22 @@ final class AutoCreation {
         if (missing.isEmpty() || !settings.now().get(TopicKeys.AUTO_CREATE_TOPICS)) {
             return completedFuture(Map.of());
         }
+        return createAll(context, missing.stream().map(AutoCreation::withDefaults).toList());
+    }
+
+    private static CreateTopic withDefaults(String name) {
+        return new CreateTopic(name, 0, 0, List.of(), Map.of(), false, true);
+    }
+
+    /** See {@link TopicCatalog#createInternal}. */
+    CompletableFuture<Map<String, RejectedException>> createAll(
+            RequestContext context, List<CreateTopic> topics) {
         Map<String, CompletableFuture<Optional<RejectedException>>> awaited = new HashMap<>();
-        Map<String, CompletableFuture<Optional<RejectedException>>> started = new LinkedHashMap<>();
-        for (String name : missing) {
+        List<CreateTopic> started = new ArrayList<>();
+        for (CreateTopic topic : topics) {
+            String name = topic.name();
             if (TopicName.problem(name).isEmpty() && !RESERVED.contains(name)) {
-                awaited.put(name, join(context, name, started));
+                awaited.put(name, join(context, topic, started));
             }
         }
         if (!started.isEmpty()) {
@@ -100,9 +111,9 @@ final class AutoCreation {
      */
     CompletableFuture<Map<String, RejectedException>> createOffsetsTopic(RequestContext context) {
         RequestContext node = context.asInternal("offsets topic");
-        Map<String, CompletableFuture<Optional<RejectedException>>> started = new LinkedHashMap<>();
+        List<CreateTopic> started = new ArrayList<>();
         CompletableFuture<Optional<RejectedException>> result =
-                join(node, OffsetsTopic.NAME, started);
+                join(node, withDefaults(OffsetsTopic.NAME), started);
         if (!started.isEmpty()) {
             start(node.withTimeout(TIMEOUT), started);
         }
@@ -112,9 +123,8 @@ final class AutoCreation {
 
     /** Joins the topic's creation, and adds it to {@code started} if this request must run it. */
     private CompletableFuture<Optional<RejectedException>> join(
-            RequestContext context,
-            String name,
-            Map<String, CompletableFuture<Optional<RejectedException>>> started) {
+            RequestContext context, CreateTopic topic, List<CreateTopic> started) {
+        String name = topic.name();
         Optional<RejectedException> denial =
                 context.check(Operation.CREATE_TOPICS, Resource.topic(name));
         if (denial.isPresent()) {
@@ -129,17 +139,14 @@ final class AutoCreation {
         if (other != null) {
             return other;
         }
-        started.put(name, own);
+        started.add(topic);
         return own;
     }
 
-    private void start(
-            RequestContext context,
-            Map<String, CompletableFuture<Optional<RejectedException>>> started) {
-        List<String> names = List.copyOf(started.keySet());
+    private void start(RequestContext context, List<CreateTopic> started) {
+        List<String> names = started.stream().map(CreateTopic::name).toList();
         List<TopicCreator.Request> requests =
-                names.stream()
-                        .map(name -> new CreateTopic(name, 0, 0, List.of(), Map.of(), false, true))
+                started.stream()
                         .map(
                                 operation ->
                                         new TopicCreator.Request(changes.newRequestId(), operation))

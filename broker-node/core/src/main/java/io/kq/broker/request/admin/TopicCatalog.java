@@ -6,6 +6,7 @@ import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.Capability;
@@ -102,6 +103,22 @@ public final class TopicCatalog {
                     all.putAll(more);
                     return all;
                 });
+    }
+
+    /**
+     * Creates the internal topics of a Kafka Streams application as the caller, whatever {@code
+     * auto.create.topics.enable} says.
+     *
+     * @return the errors, as for {@link #createMissing}
+     */
+    public CompletableFuture<Map<String, RejectedException>> createInternal(
+            RequestContext context, List<CreateTopic> topics) {
+        return autoCreation.createAll(context, topics);
+    }
+
+    /** Whether it is the name of one of Kafka's own internal topics. */
+    public static boolean isReserved(String name) {
+        return AutoCreation.RESERVED.contains(name);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.metadata.group.OpaqueBytes;
 import io.kq.metadata.heartbeat.MemberHeartbeat;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
  * @param epoch the group epoch, or a classic group's generation
  * @param reason why the last rebalance started
  * @param assignor for a classic group, the protocol that its members selected
+ * @param streams present for a streams group
  */
 public record DescribedGroup(
         ListedGroup listing,
@@ -21,7 +23,8 @@ public record DescribedGroup(
         String reason,
         String assignor,
         List<Member> members,
-        List<PartitionOffset> offsets) {
+        List<PartitionOffset> offsets,
+        Optional<DescribedStreams> streams) {
 
     public DescribedGroup {
         members = List.copyOf(members);
@@ -77,7 +80,8 @@ public record DescribedGroup(
                 reason,
                 assignor,
                 members.stream().map(member -> showing(member, visible)).toList(),
-                offsets.stream().filter(one -> visible.test(one.partition().topic())).toList());
+                offsets.stream().filter(one -> visible.test(one.partition().topic())).toList(),
+                streams.map(one -> one.showing(visible)));
     }
 
     private static Member showing(Member member, Predicate<String> visible) {

@@ -250,7 +250,8 @@ public final class GroupAdmin {
                                 group.reason(),
                                 assignor,
                                 members.toList(),
-                                offsets);
+                                offsets,
+                                DescribedStreams.of(group, partitions::partitionCount));
                     }
                 });
     }

@@ -138,6 +138,12 @@ public final class GroupMembership {
         changes.assignor().ifPresent(GroupLimits::assignor);
         GroupLimits.name("instance_id", heartbeat.instanceId());
         requireConsistent(heartbeat);
+        require(
+                heartbeat.epoch() != MemberHeartbeat.JOIN
+                        || changes.topicNames().isPresent()
+                        || changes.topicPattern().isPresent(),
+                "topics",
+                "or a topic pattern is required to join");
         String memberId =
                 heartbeat.memberId().isEmpty()
                         ? memberIds.next(heartbeat.client().id())
@@ -151,7 +157,7 @@ public final class GroupMembership {
                 settings.consumerTiming().of(heartbeat.groupId(), intervalIsTimeout));
     }
 
-    private static void requireConsistent(MemberHeartbeat heartbeat) {
+    static void requireConsistent(MemberHeartbeat heartbeat) {
         MemberHeartbeat.Changes changes = heartbeat.changes();
         int epoch = heartbeat.epoch();
         require(epoch >= MemberHeartbeat.LEAVE_STATIC, "member_epoch", "must be -2 or more");
@@ -164,10 +170,7 @@ public final class GroupMembership {
                     changes.rebalanceTimeoutMillis().isPresent(),
                     "rebalance_timeout_ms",
                     "is required to join");
-            require(
-                    changes.topicNames().isPresent() || changes.topicPattern().isPresent(),
-                    "topics",
-                    "or a topic pattern is required to join");
+
             require(
                     heartbeat.owned().orElse(Set.of()).isEmpty(),
                     "partitions",
@@ -181,7 +184,7 @@ public final class GroupMembership {
                 "is required to leave temporarily");
     }
 
-    private static void require(boolean condition, String field, String problem) {
+    static void require(boolean condition, String field, String problem) {
         if (!condition) {
             throw GroupLimits.invalid(field, field + " " + problem);
         }

@@ -54,6 +54,11 @@ public final class GroupPartitions {
         return image.get().topic(topicId).map(topic -> topic.partitions().size()).orElse(0);
     }
 
+    /** The same by name. */
+    int partitionCount(String name) {
+        return topicId(name).map(this::partitionCount).orElse(0);
+    }
+
     /** Empty if the partition has no leader, or is deleted. */
     Optional<Integer> leader(TopicIdPartition partition) {
         return image.get()

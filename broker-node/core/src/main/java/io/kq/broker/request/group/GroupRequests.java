@@ -14,7 +14,8 @@ public record GroupRequests(
         GroupOffsets offsets,
         GroupAdmin admin,
         GroupLists lists,
-        ShareGroupRequests share) {
+        ShareGroupRequests share,
+        StreamsGroups streams) {
 
     /** Builds the operations over a node's coordinators. */
     public static GroupRequests of(
@@ -22,6 +23,7 @@ public record GroupRequests(
             LogStarts logStarts,
             EventLoop timers,
             GroupSettings settings,
+            StreamsTopics.Creator topicCreator,
             RandomSource random,
             Clock clock) {
         GroupPartitions partitions = new GroupPartitions(coordinators::image);
@@ -37,6 +39,12 @@ public record GroupRequests(
                 new GroupOffsets(coordinators, partitions, negatives, polling),
                 new GroupAdmin(coordinators, partitions, negatives),
                 new GroupLists(coordinators),
-                ShareGroupRequests.of(coordinators, partitions, memberIds, settings, clock));
+                ShareGroupRequests.of(coordinators, partitions, memberIds, settings, clock),
+                new StreamsGroups(
+                        coordinators,
+                        partitions,
+                        settings,
+                        polling,
+                        new StreamsTopics(topicCreator, clock)));
     }
 }

@@ -2,6 +2,7 @@ package io.kq.broker.request.group;
 
 import io.kq.metadata.classic.JoinRequest;
 import io.kq.metadata.heartbeat.MemberTiming;
+import io.kq.metadata.heartbeat.StreamsHeartbeat;
 import io.kq.metadata.sharegroup.ShareHeartbeat;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import java.util.function.Function;
  * @param consumersEnabled whether KIP-848 members are served
  * @param consumerTiming the timing of a group's KIP-848 members
  * @param ofShareGroup the timing and size limit of a share group
+ * @param ofStreamsGroup the timing and standbys of a streams group
  */
 public record GroupSettings(
         JoinRequest.Settings classic,
@@ -22,7 +24,8 @@ public record GroupSettings(
         int sessionMillisMax,
         BooleanSupplier consumersEnabled,
         ConsumerTiming consumerTiming,
-        Function<String, ShareHeartbeat.Settings> ofShareGroup) {
+        Function<String, ShareHeartbeat.Settings> ofShareGroup,
+        Function<String, StreamsHeartbeat.Settings> ofStreamsGroup) {
 
     /** Looks up the timing of a KIP-848 member. */
     @FunctionalInterface

@@ -14,6 +14,8 @@ public enum GroupState {
     PREPARING_REBALANCE("PreparingRebalance", ConsumerGroup.State.RECONCILING),
     /** A classic group that waits for its leader's assignment. */
     COMPLETING_REBALANCE("CompletingRebalance", ConsumerGroup.State.RECONCILING),
+    /** A streams group whose topics are missing or have the wrong partition counts. */
+    NOT_READY("NotReady", ConsumerGroup.State.RECONCILING),
     STABLE("Stable", ConsumerGroup.State.STABLE);
 
     private final String kafkaName;
@@ -39,7 +41,9 @@ public enum GroupState {
                 new Group.Visitor<>() {
                     @Override
                     public GroupState onConsumer(ConsumerGroup consumer) {
-                        return of(consumer.state());
+                        return consumer.topicProblem().isPresent()
+                                ? NOT_READY
+                                : of(consumer.state());
                     }
 
                     @Override

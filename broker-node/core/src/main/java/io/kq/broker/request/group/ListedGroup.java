@@ -8,7 +8,7 @@ import io.kq.metadata.group.ShareGroup;
 /**
  * A group in a list.
  *
- * @param type {@link #CONSUMER}, {@link #CLASSIC} or {@link #SHARE}
+ * @param type {@link #CONSUMER}, {@link #CLASSIC}, {@link #SHARE} or {@link #STREAMS}
  * @param protocolType what the members share, such as "consumer" or "connect"; empty if the group
  *     has offsets but has never had a member
  */
@@ -29,11 +29,17 @@ public record ListedGroup(
     /** Members consume the same partitions, record by record. */
     public static final String SHARE = "share";
 
+    /** The coordinator assigns the tasks of a Kafka Streams application. */
+    public static final String STREAMS = "streams";
+
     static ListedGroup of(Group group, int coordinatorId) {
         return group.accept(
                 new Group.Visitor<>() {
                     @Override
                     public ListedGroup onConsumer(ConsumerGroup consumer) {
+                        if (consumer.streams().isPresent()) {
+                            return as(STREAMS, STREAMS);
+                        }
                         boolean hadMembers = consumer.epoch() > 0;
                         return as(CONSUMER, hadMembers ? ClassicGroup.CONSUMER_PROTOCOL_TYPE : "");
                     }

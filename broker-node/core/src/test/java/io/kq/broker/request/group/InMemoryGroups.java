@@ -10,6 +10,7 @@ import io.kq.metadata.coordinator.CoordinatorPorts;
 import io.kq.metadata.coordinator.GroupDecisions;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.heartbeat.MemberTiming;
+import io.kq.metadata.heartbeat.StreamsHeartbeat;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
@@ -221,7 +222,11 @@ public final class InMemoryGroups implements LocalShards, AutoCloseable {
                                 intervalIsTimeout
                                         ? new MemberTiming(600_000, 5_000, 5_000, 0)
                                         : new MemberTiming(600_000, 100, 1_000, 0),
-                        groupId -> new ShareHeartbeat.Settings(600_000, 5_000, SHARE_MEMBERS_MAX)),
+                        groupId -> new ShareHeartbeat.Settings(600_000, 5_000, SHARE_MEMBERS_MAX),
+                        groupId ->
+                                new StreamsHeartbeat.Settings(
+                                        new MemberTiming(600_000, 100, 1_000, 0), 1, 0, 5_000)),
+                (context, topics) -> CompletableFuture.completedFuture(Map.of()),
                 RandomSource.secure(),
                 clock);
     }

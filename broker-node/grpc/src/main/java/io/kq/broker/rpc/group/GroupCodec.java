@@ -163,8 +163,9 @@ public final class GroupCodec {
     }
 
     public static GetGroupResponse toProto(DescribedGroup group) {
-        return GetGroupResponse.newBuilder()
-                .setSummary(toProto(group.listing()))
+        GetGroupResponse.Builder proto = GetGroupResponse.newBuilder();
+        group.streams().map(StreamsGroupCodec::toProto).ifPresent(proto::setStreams);
+        return proto.setSummary(toProto(group.listing()))
                 .setGroupEpoch(group.epoch())
                 .setReason(group.reason())
                 .setAssignor(group.assignor())
@@ -180,7 +181,10 @@ public final class GroupCodec {
                 group.getReason(),
                 group.getAssignor(),
                 group.getMembersList().stream().map(GroupCodec::fromProto).toList(),
-                offsetsFromProto(group.getOffsetsList()));
+                offsetsFromProto(group.getOffsetsList()),
+                group.hasStreams()
+                        ? Optional.of(StreamsGroupCodec.fromProto(group.getStreams()))
+                        : Optional.empty());
     }
 
     private static io.kq.v1.GroupMember toProto(DescribedGroup.Member member) {

@@ -39,12 +39,16 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
     /** Level 1 enables share groups (KIP-932), and level 2 their dead letters (KIP-1191). */
     private static final String SHARE_FEATURE = "share.version";
 
+    /** Level 1 enables streams groups (KIP-1071). */
+    private static final String STREAMS_FEATURE = "streams.version";
+
     private static final short VERSION_MAX = 5;
 
     private final List<ServedApi<?>> served;
     private final boolean servesConsumerGroups;
     private final boolean servesTransactions;
     private final boolean servesShareGroups;
+    private final boolean servesStreamsGroups;
     private final Features features;
 
     ApiVersionsHandler(List<ServedApi<?>> others, Features features) {
@@ -57,6 +61,8 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         this.servesTransactions = others.stream().anyMatch(api -> api.key() == ApiKeys.END_TXN);
         this.servesShareGroups =
                 others.stream().anyMatch(api -> api.key() == ApiKeys.SHARE_GROUP_HEARTBEAT);
+        this.servesStreamsGroups =
+                others.stream().anyMatch(api -> api.key() == ApiKeys.STREAMS_GROUP_HEARTBEAT);
         this.features = features;
     }
 
@@ -98,6 +104,9 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         }
         if (servesShareGroups && Capability.SHARE_GROUPS.isSupportedAt(level)) {
             addFeature(response, SHARE_FEATURE, 1, 2, 2);
+        }
+        if (servesStreamsGroups && Capability.STREAMS_GROUPS.isSupportedAt(level)) {
+            addFeature(response, STREAMS_FEATURE, 1, 1, 1);
         }
         if (servesTransactions && Capability.TRANSACTIONS.isSupportedAt(level)) {
             addFeature(response, TRANSACTION_FEATURE, 1, 2, features.transactionVersion());

@@ -114,6 +114,7 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
                     HEARTBEAT,
                     CONSUMER_GROUP_HEARTBEAT,
                     SHARE_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_HEARTBEAT,
                     SHARE_FETCH,
                     SHARE_ACKNOWLEDGE,
                     INIT_PRODUCER_ID,

@@ -71,6 +71,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
         String id = listing.id();
         boolean classic = Fields.groupType(listing).equals(ListedGroup.CLASSIC);
         if (listing.type().equals(ListedGroup.SHARE)
+                || listing.type().equals(ListedGroup.STREAMS)
                 || (!classic && request.version() >= FIRST_VERSION_WITH_NOT_FOUND)) {
             return failed(
                     request,

@@ -37,6 +37,8 @@ public final class GroupApis {
                 new DescribeShareGroupOffsetsHandler(groups.share().offsets()),
                 new AlterShareGroupOffsetsHandler(groups.share().offsets(), groups.partitions()),
                 new DeleteShareGroupOffsetsHandler(groups.share().offsets(), groups.partitions()),
+                new StreamsGroupHeartbeatHandler(groups.streams()),
+                new StreamsGroupDescribeHandler(groups.streams()),
                 new DescribeGroupsHandler(groups.admin()),
                 new ListGroupsHandler(groups.lists()),
                 new DeleteGroupsHandler(groups.admin()));

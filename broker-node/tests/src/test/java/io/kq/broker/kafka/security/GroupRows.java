@@ -23,6 +23,8 @@ import io.kq.kafka.shaded.common.message.ListGroupsRequestData;
 import io.kq.kafka.shaded.common.message.OffsetCommitRequestData;
 import io.kq.kafka.shaded.common.message.OffsetDeleteRequestData;
 import io.kq.kafka.shaded.common.message.OffsetFetchRequestData;
+import io.kq.kafka.shaded.common.message.StreamsGroupDescribeRequestData;
+import io.kq.kafka.shaded.common.message.StreamsGroupHeartbeatRequestData;
 import io.kq.kafka.shaded.common.message.SyncGroupRequestData;
 import io.kq.kafka.shaded.common.protocol.ApiKeys;
 import io.kq.kafka.shaded.common.protocol.ApiMessage;
@@ -83,6 +85,16 @@ final class GroupRows {
                         version -> ShareGroupMessages.deleteOffsets(QUEUE, TOPIC),
                         group(DELETE, QUEUE),
                         topic(READ)),
+                row(
+                        ApiKeys.STREAMS_GROUP_HEARTBEAT,
+                        version -> streamsHeartbeat(),
+                        group(READ),
+                        topic(DESCRIBE)),
+                row(
+                        ApiKeys.STREAMS_GROUP_DESCRIBE,
+                        version ->
+                                new StreamsGroupDescribeRequestData().setGroupIds(List.of(GROUP)),
+                        group(DESCRIBE)),
                 row(ApiKeys.DESCRIBE_GROUPS, version -> describe(), group(DESCRIBE)),
                 row(ApiKeys.LIST_GROUPS, version -> list(), group(DESCRIBE)).filtering(GROUP),
                 row(ApiKeys.DELETE_GROUPS, version -> delete(), group(DELETE, "absent")));
@@ -182,6 +194,21 @@ final class GroupRows {
                 .setMemberId("unknown")
                 .setMemberEpoch(7)
                 .setSubscribedTopicNames(List.of(TOPIC));
+    }
+
+    /** A topology after the join is authorized, and then rejected. */
+    private static ApiMessage streamsHeartbeat() {
+        var subtopology =
+                new StreamsGroupHeartbeatRequestData.Subtopology()
+                        .setSubtopologyId("0")
+                        .setSourceTopics(List.of(TOPIC));
+        return new StreamsGroupHeartbeatRequestData()
+                .setGroupId(GROUP)
+                .setMemberId("unknown")
+                .setMemberEpoch(7)
+                .setTopology(
+                        new StreamsGroupHeartbeatRequestData.Topology()
+                                .setSubtopologies(List.of(subtopology)));
     }
 
     private static ApiMessage consumerDescribe() {
