@@ -1,7 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.compaction.BatchLook;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogContents;
 import io.kq.log.segment.LogTail;
@@ -36,15 +36,16 @@ final class AppendChecks {
     /**
      * Rejects a batch that a client may not append.
      *
-     * @param pace limits how often the node decompresses large batches
+     * @param limiter limits how often the node decompresses large batches
      * @throws RejectedException CORRUPT_BATCH, MESSAGE_TOO_LARGE, UNSUPPORTED_COMPRESSION,
      *     INVALID_ARGUMENT; OVERLOADED if that limit is exceeded
      */
-    static void fromClient(BatchBytes batch, LogConfig config, LookPace pace, long nowMillis) {
+    static void fromClient(
+            BatchBytes batch, LogConfig config, DecompressionLimiter limiter, long nowMillis) {
         MirrorAppends.requireWritable(config);
         checkAllButKeys(batch, config, nowMillis);
         if (config.compacted() && !batch.isValidated()) {
-            checkKeys(batch, pace, nowMillis);
+            checkKeys(batch, limiter, nowMillis);
         }
     }
 
@@ -313,10 +314,10 @@ final class AppendChecks {
     /**
      * Rejects a batch with a keyless or unreadable record, which compaction could never supersede.
      */
-    private static void checkKeys(BatchBytes batch, LookPace pace, long nowMillis) {
+    private static void checkKeys(BatchBytes batch, DecompressionLimiter limiter, long nowMillis) {
         int keylessIndex =
                 BatchLook.inPassing(
-                        batch.toContiguous(), pace, nowMillis, AppendChecks::firstWithoutKey);
+                        batch.toContiguous(), limiter, nowMillis, AppendChecks::firstWithoutKey);
         if (keylessIndex >= 0) {
             throw keyMissing(keylessIndex);
         }

@@ -1,7 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.compaction.BatchLook;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
@@ -36,17 +36,18 @@ public final class BatchValidator {
     private static final int RENUMBERED_BYTES_MAX = 8 << 20;
 
     private final LogConfig config;
-    private final LookPace pace;
+    private final DecompressionLimiter limiter;
 
-    /** A validator for a log with this config, on the node that has this pace. */
-    public BatchValidator(LogConfig config, LookPace pace) {
+    /** A validator for a log with this config, on the node that has this limiter. */
+    public BatchValidator(LogConfig config, DecompressionLimiter limiter) {
         this.config = config;
-        this.pace = pace;
+        this.limiter = limiter;
     }
 
     /**
      * Validates the batch only if its topic or its header requires it; otherwise returns it unread.
-     * For an event loop, unless it {@link #isSlow}: large batches are subject to the node's pace.
+     * For an event loop, unless it {@link #isSlow}: large batches are subject to the node's
+     * limiter.
      */
     public BatchBytes validateIfNeeded(BatchBytes batch, long nowMillis) {
         RecordBatchHeader header = batch.header();
@@ -68,7 +69,7 @@ public final class BatchValidator {
                                 BatchLook.paced(
                                         batch,
                                         changesCodec(header),
-                                        pace,
+                                        limiter,
                                         nowMillis,
                                         records -> validate(batch, records, nowMillis)));
     }

@@ -1,7 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.Housekeeping.Loops;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskHealth;
 import io.kq.log.disk.DiskProbe;
@@ -83,7 +83,7 @@ final class DirectoryLogStore implements LogStore {
             LogFiles files,
             DiskSpace.Meter meter,
             Loops loops,
-            LookPace lookPace) {}
+            DecompressionLimiter decompressionLimiter) {}
 
     private DirectoryLogStore(StoreLayout layout, DirectoryLock lock, Parts parts)
             throws IOException {

@@ -1,7 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.Housekeeping.Loops;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DirectoryReport;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
@@ -41,7 +41,7 @@ public interface LogStore extends AutoCloseable {
     static LogStore open(Path directory, LogStoreConfig config, Clock clock, FaultHandler faults) {
         LogStoreConfig bounded = config.withinFileLimit(OpenFiles.limitOfProcess(), 1);
         return DirectoryLogStore.open(
-                directory, parts(directory, bounded, clock, faults, new LookPace()));
+                directory, parts(directory, bounded, clock, faults, new DecompressionLimiter()));
     }
 
     /**
@@ -65,7 +65,7 @@ public interface LogStore extends AutoCloseable {
             FaultHandler faults) {
         LogStoreConfig bounded =
                 config.withinFileLimit(OpenFiles.limitOfProcess(), directories.size());
-        LookPace shared = new LookPace();
+        DecompressionLimiter shared = new DecompressionLimiter();
         return LogDirectories.open(
                 directories,
                 offline,
@@ -77,14 +77,14 @@ public interface LogStore extends AutoCloseable {
             LogStoreConfig config,
             Clock clock,
             FaultHandler faults,
-            LookPace lookPace) {
+            DecompressionLimiter decompressionLimiter) {
         LogFiles files =
                 OperatingSystem.isWindows()
                         ? new WindowsLogFiles(LogFiles.onDisk(), new StoreLayout(directory))
                         : LogFiles.onDisk();
         Loops loops = Loops.start(faults);
         return new DirectoryLogStore.Parts(
-                config, clock, faults, files, DiskSpace::of, loops, lookPace);
+                config, clock, faults, files, DiskSpace::of, loops, decompressionLimiter);
     }
 
     /** The partitions that have a log here, open or not. */

@@ -157,7 +157,7 @@ final class LogWriter {
             LogConfig config,
             long nowMillis) {
         BatchBytes batch = batches.get(0);
-        AppendChecks.fromClient(batch, config, services.lookPace(), nowMillis);
+        AppendChecks.fromClient(batch, config, services.decompressionLimiter(), nowMillis);
         lock.lock();
         try {
             requireOpen();

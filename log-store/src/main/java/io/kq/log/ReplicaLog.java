@@ -233,7 +233,7 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public BatchValidator validator() {
-        return new BatchValidator(config, services.lookPace());
+        return new BatchValidator(config, services.decompressionLimiter());
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.kq.log;
 
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DiskState;
 import io.kq.log.disk.DiskTuning;
 import io.kq.log.disk.Preallocation;
@@ -28,7 +28,7 @@ import java.util.function.LongPredicate;
  * @param sliceMemory the buffers for reads
  * @param syncs the fsync durations of all logs
  * @param producers the memory budget for producer state
- * @param lookPace the decompression rate limit, which all directories of the node share
+ * @param decompressionLimiter the decompression rate limit, which all directories of the node share
  */
 record StoreServices(
         LogStoreConfig config,
@@ -45,7 +45,7 @@ record StoreServices(
         SliceMemory sliceMemory,
         Durations syncs,
         ProducerRoom producers,
-        LookPace lookPace) {
+        DecompressionLimiter decompressionLimiter) {
 
     static StoreServices of(
             StoreLayout layout,
@@ -81,7 +81,7 @@ record StoreServices(
                         tuning.checksCachedSends()),
                 new Durations(),
                 ProducerRoom.forMemory(MemoryPlan.PROCESS.heapBytes()),
-                parts.lookPace());
+                parts.decompressionLimiter());
     }
 
     /** Whether a batch with this append mark is recent enough to be assumed in the page cache. */

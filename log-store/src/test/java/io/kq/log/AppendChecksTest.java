@@ -4,7 +4,7 @@ import static io.kq.log.Batches.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -20,10 +20,15 @@ class AppendChecksTest {
 
     @Test
     void acceptsValidClientBatches() {
-        AppendChecks.fromClient(Batches.of("a", "b"), LogConfig.defaults(), new LookPace(), NOW);
         AppendChecks.fromClient(
-                Batches.idempotent(1, 0, 0, "a"), LogConfig.defaults(), new LookPace(), NOW);
-        AppendChecks.fromClient(Batches.at(-1, "a"), LogConfig.defaults(), new LookPace(), NOW);
+                Batches.of("a", "b"), LogConfig.defaults(), new DecompressionLimiter(), NOW);
+        AppendChecks.fromClient(
+                Batches.idempotent(1, 0, 0, "a"),
+                LogConfig.defaults(),
+                new DecompressionLimiter(),
+                NOW);
+        AppendChecks.fromClient(
+                Batches.at(-1, "a"), LogConfig.defaults(), new DecompressionLimiter(), NOW);
     }
 
     @Test
@@ -41,13 +46,15 @@ class AppendChecksTest {
             AppendChecks.fromClient(
                     BatchBytes.of(KeyedBatches.builder(NOW, "k=" + text, "k").build(codec)),
                     compacted,
-                    new LookPace(),
+                    new DecompressionLimiter(),
                     NOW);
             BatchBytes lacking =
                     BatchBytes.of(KeyedBatches.builder(NOW, "k=" + text, "=" + text).build(codec));
-            AppendChecks.fromClient(lacking, LogConfig.defaults(), new LookPace(), NOW);
+            AppendChecks.fromClient(lacking, LogConfig.defaults(), new DecompressionLimiter(), NOW);
             assertThatThrownBy(
-                            () -> AppendChecks.fromClient(lacking, compacted, new LookPace(), NOW))
+                            () ->
+                                    AppendChecks.fromClient(
+                                            lacking, compacted, new DecompressionLimiter(), NOW))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
                             e -> {
@@ -75,7 +82,7 @@ class AppendChecksTest {
                                     AppendChecks.fromClient(
                                             BatchBytes.of(ByteBuffer.wrap(damaged)),
                                             LogConfig.defaults(),
-                                            new LookPace(),
+                                            new DecompressionLimiter(),
                                             NOW))
                     .as("byte " + i)
                     .isInstanceOf(RejectedException.class);
@@ -152,7 +159,7 @@ class AppendChecksTest {
                                 AppendChecks.fromClient(
                                         Batches.of("x".repeat(100_000)),
                                         TestStore.SMALL_SEGMENTS,
-                                        new LookPace(),
+                                        new DecompressionLimiter(),
                                         NOW))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
@@ -178,7 +185,7 @@ class AppendChecksTest {
                                 AppendChecks.fromClient(
                                         BatchBytes.of(batch),
                                         LogConfig.defaults(),
-                                        new LookPace(),
+                                        new DecompressionLimiter(),
                                         NOW))
                 .isInstanceOfSatisfying(
                         RejectedException.class, e -> assertThat(e.code()).isEqualTo(code));

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.log.SentBatches.Sent;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
@@ -67,8 +67,9 @@ class BatchValidatorTest {
 
     /** The batch as a log stores it. */
     private static BatchBytes stored(LogConfig config, BatchBytes sent) {
-        BatchBytes stored = new BatchValidator(config, new LookPace()).validate(sent, NOW);
-        AppendChecks.fromClient(stored, config, new LookPace(), NOW);
+        BatchBytes stored =
+                new BatchValidator(config, new DecompressionLimiter()).validate(sent, NOW);
+        AppendChecks.fromClient(stored, config, new DecompressionLimiter(), NOW);
         return stored;
     }
 
@@ -76,7 +77,7 @@ class BatchValidatorTest {
     private static BatchBytes storedByBoth(LogConfig config, BatchBytes sent) {
         BatchBytes stored = stored(config, sent);
         assertThat(
-                        new BatchValidator(config, new LookPace())
+                        new BatchValidator(config, new DecompressionLimiter())
                                 .validateIfNeeded(sent, NOW)
                                 .toContiguous())
                 .isEqualTo(stored.toContiguous());
@@ -98,7 +99,7 @@ class BatchValidatorTest {
         int bytes = plain.records().remaining() - 1; // without the length prefix
         LogConfig exact = config(false, Optional.empty(), TimestampBounds.DEFAULT, bytes);
         LogConfig tight = config(false, Optional.empty(), TimestampBounds.DEFAULT, bytes - 1);
-        BatchValidator overGrpc = new BatchValidator(tight, new LookPace());
+        BatchValidator overGrpc = new BatchValidator(tight, new DecompressionLimiter());
 
         assertThat(SentBatches.read(storedByBoth(exact, sent))).hasSize(1);
         assertThat(SentBatches.read(storedByBoth(tight, plain))).hasSize(1);
@@ -116,7 +117,9 @@ class BatchValidatorTest {
         BatchBytes sent = SentBatches.of(codec, at(NOW, NOW - 5, -1));
 
         assertThat(stored(DEFAULTS, sent).toContiguous()).isEqualTo(sent.toContiguous());
-        assertThat(new BatchValidator(DEFAULTS, new LookPace()).validateIfNeeded(sent, NOW))
+        assertThat(
+                        new BatchValidator(DEFAULTS, new DecompressionLimiter())
+                                .validateIfNeeded(sent, NOW))
                 .isSameAs(sent);
     }
 
@@ -294,7 +297,7 @@ class BatchValidatorTest {
         assertThat(rejection.metadata()).containsEntry(BatchViolation.RECORD_INDEXES, "1,3");
         assertThatThrownBy(
                         () ->
-                                new BatchValidator(bounded, new LookPace())
+                                new BatchValidator(bounded, new DecompressionLimiter())
                                         .validateIfNeeded(sent, NOW))
                 .hasMessage(rejection.getMessage());
     }
@@ -342,7 +345,8 @@ class BatchValidatorTest {
                 SentBatches.of(
                         codec, 1, codec.compress(ByteBuffer.allocate((64 << 20) + 1)), b -> {});
 
-        assertThat(new BatchValidator(roomy, new LookPace()).validateIfSmall(bomb, NOW)).isEmpty();
+        assertThat(new BatchValidator(roomy, new DecompressionLimiter()).validateIfSmall(bomb, NOW))
+                .isEmpty();
         assertThat(rejection(roomy, bomb)).matches(BatchViolation.DECOMPRESSED_SIZE::caused);
     }
 
@@ -353,7 +357,7 @@ class BatchValidatorTest {
                         CompressionCodec.ZSTD,
                         List.of(new Sent(0, NOW, "x".repeat(200_000))),
                         b -> b.putLong(MAX_TIMESTAMP_POSITION, -1));
-        BatchValidator validator = new BatchValidator(DEFAULTS, new LookPace());
+        BatchValidator validator = new BatchValidator(DEFAULTS, new DecompressionLimiter());
 
         assertThat(validator.validateIfNeeded(sent, NOW).header().maxTimestamp()).isEqualTo(NOW);
         assertThatThrownBy(() -> validator.validateIfNeeded(sent, NOW))
@@ -409,8 +413,10 @@ class BatchValidatorTest {
     @CsvSource({"GZIP, 9", "LZ4, 17", "ZSTD, 22"})
     void recompressionAtASlowLevelIsNotForAnEventLoop(CompressionCodec codec, int level) {
         BatchValidator slow =
-                new BatchValidator(storing(new Compression(codec, level)), new LookPace());
-        BatchValidator usual = new BatchValidator(storing(Compression.of(codec)), new LookPace());
+                new BatchValidator(
+                        storing(new Compression(codec, level)), new DecompressionLimiter());
+        BatchValidator usual =
+                new BatchValidator(storing(Compression.of(codec)), new DecompressionLimiter());
         BatchBytes plain = SentBatches.of(CompressionCodec.NONE, at(NOW));
 
         assertThat(slow.validateIfSmall(plain, NOW)).isEmpty();

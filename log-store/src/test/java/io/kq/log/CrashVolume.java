@@ -1,6 +1,6 @@
 package io.kq.log;
 
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DiskSpace;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FaultHandler;
@@ -57,7 +57,13 @@ public final class CrashVolume {
                 DirectoryLogStore.open(
                         root(generation),
                         new DirectoryLogStore.Parts(
-                                config, clock, faults, disk, meter, loops, new LookPace()));
+                                config,
+                                clock,
+                                faults,
+                                disk,
+                                meter,
+                                loops,
+                                new DecompressionLimiter()));
         return store;
     }
 

@@ -3,7 +3,7 @@ package io.kq.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.Housekeeping.Loops;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
 import io.kq.log.disk.DiskTuning;
@@ -59,7 +59,7 @@ class EarlySyncTest {
                                 LogFiles.onDisk(),
                                 at -> new DiskSpace(-1, -1),
                                 new Loops(List.of(new ManualEventLoop(clock)), background),
-                                new LookPace()));
+                                new DecompressionLimiter()));
         for (int i = 0; i < PARTITIONS; i++) {
             TopicIdPartition partition = new TopicIdPartition(new UUID(1, 2), i);
             logs.add(store.open(partition, "orders", LogConfig.defaults()));

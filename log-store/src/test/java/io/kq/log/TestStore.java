@@ -1,7 +1,7 @@
 package io.kq.log;
 
 import io.kq.log.Housekeeping.Loops;
-import io.kq.log.compaction.LookPace;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.disk.DiskHealth;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskSpace;
@@ -73,7 +73,7 @@ final class TestStore implements AutoCloseable {
                                 files,
                                 meter,
                                 new Loops(List.of(flusher), background),
-                                new LookPace()));
+                                new DecompressionLimiter()));
     }
 
     PartitionLog open() {

@@ -16,7 +16,7 @@ import io.kq.broker.feature.StopSequence;
 import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.logging.Logging;
 import io.kq.broker.membership.BrokerLifecycle;
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.core.leader.LagBounds;
 import io.kq.broker.partition.core.leader.LeaderCore;
@@ -85,7 +85,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         Clock clock = environment.clock();
         FaultHandler faults = environment.faults();
 
-        NodeBirth boot = NodeBirth.run(config, features, environment, stop);
+        NodeBootstrap boot = NodeBootstrap.run(config, features, environment, stop);
         NodeAddresses addresses = NodeAddresses.of(config, boot.server(), environment.host());
         stop.add(Stage.REST, "heap", RequestHeap.PROCESS.subtract(boot.stores()::retainedBytes));
         NodeHealth health = new NodeHealth(boot.server()::setHealth);
@@ -157,7 +157,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static MetadataEnvironment metadataEnvironment(
-            NodeConfig config, LiveSettings settings, NodeBirth boot, NodeEnvironment environment) {
+            NodeConfig config,
+            LiveSettings settings,
+            NodeBootstrap boot,
+            NodeEnvironment environment) {
         return new MetadataEnvironment(
                 boot.incarnationId(),
                 environment.clock(),
@@ -208,7 +211,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     private static ImageNodeChannels channels(
             NodeConfig config,
-            NodeBirth boot,
+            NodeBootstrap boot,
             NodeAddresses addresses,
             MetadataSource metadata,
             Clock clock,
@@ -229,7 +232,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     /** The configured peers, and the voters at the addresses saved in the node's identity. */
-    private static List<Peer> knownPeers(NodeConfig config, NodeBirth boot) {
+    private static List<Peer> knownPeers(NodeConfig config, NodeBootstrap boot) {
         List<Peer> known = new ArrayList<>();
         boot.identity()
                 .voters()
@@ -242,7 +245,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
             NodeConfig config,
             LiveSettings settings,
             NodeEnvironment environment,
-            NodeBirth boot,
+            NodeBootstrap boot,
             NodeMetadata nodeMetadata,
             ImageNodeChannels channels) {
         ControllerCalls controller =
@@ -271,7 +274,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
 
     private static PartitionRegistry partitions(
             NodeContext node,
-            NodeBirth boot,
+            NodeBootstrap boot,
             NodeStorage storage,
             LeaderStreams leaders,
             NodeTiering tiered,
@@ -285,7 +288,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                         node.clock(),
                         node.environment().faults(),
                         NodeStorage.topicDefaults(config.settings()),
-                        new Outside(
+                        new PartitionDependencies(
                                 leaders,
                                 new ControllerIsrProposals(
                                         node.controller(),
@@ -349,7 +352,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     }
 
     private static BrokerLifecycle.Config lifecycleConfig(
-            NodeConfig config, NodeBirth boot, NodeAddresses addresses, long previousBrokerEpoch) {
+            NodeConfig config,
+            NodeBootstrap boot,
+            NodeAddresses addresses,
+            long previousBrokerEpoch) {
         return new BrokerLifecycle.Config(
                 new Registration(
                         config.nodeId(),

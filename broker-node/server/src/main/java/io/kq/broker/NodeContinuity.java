@@ -25,25 +25,29 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
      *     voters'
      */
     static NodeContinuity await(
-            NodeConfig config, NodeBirth born, NodeEnvironment environment, StopSequence stop) {
+            NodeConfig config,
+            NodeBootstrap bootstrap,
+            NodeEnvironment environment,
+            StopSequence stop) {
         // The log store has not locked the directories yet, and the wait may be long.
         DirectoryHold hold = DirectoryHold.take(config.dataDirectories());
         try (hold) {
-            GrpcMarkExchange network = new GrpcMarkExchange(born.sockets());
+            GrpcMarkExchange network = new GrpcMarkExchange(bootstrap.sockets());
             ContinuityGuard guard =
                     new ContinuityGuard(
                             new ContinuityGuard.Config(
                                     config.quorum().peers(),
                                     config.settings().get(NodeKeys.METADATA_ALLOW_ROLLBACK),
                                     environment.random().nextLong()),
-                            born::identity,
-                            new MarksFile(config.metadataDirectory(), born.identity().clusterId()),
+                            bootstrap::identity,
+                            new MarksFile(
+                                    config.metadataDirectory(), bootstrap.identity().clusterId()),
                             network,
                             EventLoop.start("kq-continuity", environment.faults()),
                             environment.clock());
             stop.add(Stage.SERVICES, "voter marks", guard);
             stop.add(Stage.SERVICES, "voter mark connections", network);
-            born.server().serveNodesEarly(new ContinuityService(guard));
+            bootstrap.server().serveNodesEarly(new ContinuityService(guard));
             stop.await(guard.start());
             return new NodeContinuity(guard, config.nodeId());
         } catch (CompletionException e) {

@@ -63,11 +63,12 @@ final class NodeDisks implements DiskWatch.Host {
 
     static NodeFeature start(
             NodeContext node,
-            NodeBirth born,
+            NodeBootstrap bootstrap,
             BrokerLifecycle lifecycle,
             NodeHealth readiness,
             StopSequence stop) {
-        NodeDisks disks = new NodeDisks(node, lifecycle, readiness, born.sockets().clientCutoff());
+        NodeDisks disks =
+                new NodeDisks(node, lifecycle, readiness, bootstrap.sockets().clientCutoff());
         EventLoop loop = EventLoop.start("kq-disk-watch", node.environment().faults());
         stop.add(Stage.SERVICES, "disk watch", loop);
         stop.add(Stage.REST, "disk log", disks.logging::shutdown);
@@ -75,7 +76,7 @@ final class NodeDisks implements DiskWatch.Host {
         Set<Path> directories = new LinkedHashSet<>(node.config().dataDirectories());
         directories.add(node.config().metadataDirectory());
         for (Path directory : directories) {
-            if (!born.directories().offline().containsKey(directory)) {
+            if (!bootstrap.directories().offline().containsKey(directory)) {
                 SyncProbe probe = new SyncProbe(directory, disks::isAlone, node.clock());
                 stop.add(Stage.SERVICES, "disk probe", probe);
                 histories.add(probe.history());

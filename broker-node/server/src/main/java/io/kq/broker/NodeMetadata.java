@@ -71,34 +71,35 @@ record NodeMetadata(
     /** Starts the voter, or prepares to follow. Blocking. */
     static NodeMetadata start(
             NodeConfig config,
-            NodeBirth born,
+            NodeBootstrap bootstrap,
             NodeEnvironment environment,
             MetadataEnvironment outside,
             StopSequence stop) {
-        NodeContinuity continuity = NodeContinuity.await(config, born, environment, stop);
+        NodeContinuity continuity = NodeContinuity.await(config, bootstrap, environment, stop);
         EventLoop loop = EventLoop.start("kq-quorum", environment.faults());
         stop.add(Stage.LOOPS, "quorum loop", loop);
         MetadataRelay relay = new MetadataRelay(environment.faults());
         Neighbours neighbours =
                 new Neighbours(
-                        born.node(),
+                        bootstrap.node(),
                         relay,
-                        born.stale(),
+                        bootstrap.stale(),
                         config.quorum().peers(),
-                        new GrpcVoterDirectory(born.sockets()));
+                        new GrpcVoterDirectory(bootstrap.sockets()));
         Optional<HostPort> raftAddress =
                 config.listeners().metadata().port() == 0
                         ? Optional.empty()
                         : Optional.of(
                                 NodeAddresses.raft(
-                                        config, born.raftListener(), environment.host()));
+                                        config, bootstrap.raftListener(), environment.host()));
         CompletableFuture<NodeChannels> channels = new CompletableFuture<>();
         PeerProbe peers = new GrpcPeerProbe(channels);
         QuorumMember member =
                 new QuorumMember(
-                        new QuorumMember.Place(born.node(), born.raftDirectory(), raftAddress),
+                        new QuorumMember.Place(
+                                bootstrap.node(), bootstrap.raftDirectory(), raftAddress),
                         relay,
-                        identity -> startVoter(config, born, identity, outside, peers),
+                        identity -> startVoter(config, bootstrap, identity, outside, peers),
                         neighbours,
                         loop,
                         environment.clock(),
@@ -109,13 +110,15 @@ record NodeMetadata(
         } catch (IOException e) {
             throw DiskFull.message(e)
                     .map(full -> StartRefusedException.diskFull(config.metadataDirectory(), full))
-                    .orElseGet(() -> refusal(born.raftListener(), born.raftDirectory(), e));
+                    .orElseGet(
+                            () -> refusal(bootstrap.raftListener(), bootstrap.raftDirectory(), e));
         }
         new VoterLocator(
-                        new VoterLocator.Addresses(born.node(), born.stale(), born.announced()),
+                        new VoterLocator.Addresses(
+                                bootstrap.node(), bootstrap.stale(), bootstrap.announced()),
                         relay,
                         voters -> member.quorum().ifPresent(quorum -> quorum.locate(voters)),
-                        new GrpcNodeProbe(born.sockets()),
+                        new GrpcNodeProbe(bootstrap.sockets()),
                         loop)
                 .start();
         return new NodeMetadata(
@@ -126,7 +129,7 @@ record NodeMetadata(
                 raftAddress,
                 outside.transactions().link(),
                 channels,
-                born.work().track(WorkKind.METADATA_FEED));
+                bootstrap.work().track(WorkKind.METADATA_FEED));
     }
 
     MetadataSource source() {
@@ -194,7 +197,7 @@ record NodeMetadata(
 
     private static MetadataQuorum startVoter(
             NodeConfig config,
-            NodeBirth born,
+            NodeBootstrap bootstrap,
             DirectoryIdentity identity,
             MetadataEnvironment outside,
             PeerProbe peers)
@@ -202,14 +205,14 @@ record NodeMetadata(
         RaftConfig raft =
                 RaftConfig.of(
                                 founders(identity),
-                                born.raftDirectory(),
-                                born.raftListener().host(),
-                                born.raftListener().port())
+                                bootstrap.raftDirectory(),
+                                bootstrap.raftListener().host(),
+                                bootstrap.raftListener().port())
                         .withElectionTimeout(config.quorum().electionTimeout())
                         .withMemory(
-                                raftHeapBytes(born),
+                                raftHeapBytes(bootstrap),
                                 config.settings().get(NodeKeys.COORDINATION_SHARDS))
-                        .withTls(born.sockets().ports().node().map(NodeTls::credentials));
+                        .withTls(bootstrap.sockets().ports().node().map(NodeTls::credentials));
         ControllerConfig controller =
                 ControllerConfig.DEFAULT
                         .withTopicDefaults(
@@ -255,7 +258,7 @@ record NodeMetadata(
 
     private static StartRefusedException refusal(HostPort listener, Path directory, IOException e) {
         if (SystemError.ADDRESS_IN_USE.messageIn(e).isPresent()) {
-            return new Listener(NodeBirth.RAFT_LISTENER, listener).refusal(e);
+            return new Listener(NodeBootstrap.RAFT_LISTENER, listener).refusal(e);
         }
         return HaltingFaults.tooOld(e)
                 .orElseGet(
@@ -268,8 +271,8 @@ record NodeMetadata(
     }
 
     /** A soak sizes the Raft logs for a smaller heap, so that they are purged many times. */
-    private static long raftHeapBytes(NodeBirth born) {
+    private static long raftHeapBytes(NodeBootstrap bootstrap) {
         return Long.getLong(
-                "kq.test.raft.heap.bytes", born.stores().sharedHeap().plan().heapBytes());
+                "kq.test.raft.heap.bytes", bootstrap.stores().sharedHeap().plan().heapBytes());
     }
 }

@@ -82,8 +82,8 @@ import java.util.Set;
 /** What a node serves: the other half of the composition root. */
 record NodeServices(
         NodeContext node,
-        NodeBirth born,
-        NodeMetadata knowledge,
+        NodeBootstrap bootstrap,
+        NodeMetadata nodeMetadata,
         NodeStorage storage,
         PartitionRegistry partitions,
         BrokerLifecycle lifecycle,
@@ -121,7 +121,7 @@ record NodeServices(
         ShareRequests shares =
                 NodeShares.start(node, partitions, logOperations, admin, groups, stop);
         LogService logs = logService(logOperations);
-        NodeAccess access = new NodeAccess(node, born.sockets().ports(), logs.traffic(), stop);
+        NodeAccess access = new NodeAccess(node, bootstrap.sockets().ports(), logs.traffic(), stop);
         NodeRequests requests =
                 new NodeRequests(
                         access.policy(),
@@ -142,8 +142,10 @@ record NodeServices(
                         .plus(groupFeature(requests))
                         .plus(transactionFeature(requests))
                         .plus(securityFeature(requests).withHealth(access::addFindings))
-                        .plus(NodeProgress.feature(node, born.sockets(), partitions, lifecycle))
-                        .plus(NodeDisks.start(node, born, lifecycle, readiness, stop))
+                        .plus(
+                                NodeProgress.feature(
+                                        node, bootstrap.sockets(), partitions, lifecycle))
+                        .plus(NodeDisks.start(node, bootstrap, lifecycle, readiness, stop))
                         .plus(adminFeature(requests, balancer))
                         .plus(NodeQueues.feature(node, groups, shares, logOperations, stop))
                         .plus(tiering.feature(metadata, storage, partitions))
@@ -181,7 +183,10 @@ record NodeServices(
                 node.channels(),
                 node.server()::inner,
                 history.reader(),
-                access.http(node.config().settings(), born.http().limits(), lifecycle::hasCaughtUp),
+                access.http(
+                        node.config().settings(),
+                        bootstrap.http().limits(),
+                        lifecycle::hasCaughtUp),
                 stop);
     }
 
@@ -254,8 +259,8 @@ record NodeServices(
                                 new ConfigService(admin),
                                 new UpgradeService(admin.cluster())),
                         List.of(
-                                new VoterService(knowledge.member()),
-                                new ControllerService(knowledge::quorum),
+                                new VoterService(nodeMetadata.member()),
+                                new ControllerService(nodeMetadata::quorum),
                                 new ReachabilityService(node.channels()),
                                 feedService(),
                                 new StorageService(storage, partitions, lifecycle::brokerEpoch))),
@@ -273,7 +278,7 @@ record NodeServices(
     }
 
     private MetadataFeedService feedService() {
-        return new MetadataFeedService(() -> knowledge.quorum().map(MetadataQuorum::feed));
+        return new MetadataFeedService(() -> nodeMetadata.quorum().map(MetadataQuorum::feed));
     }
 
     private MetadataWatch metadataWatch(QuorumView quorum) {
@@ -304,7 +309,7 @@ record NodeServices(
         return new LocalHealth(
                 node.nodeId(),
                 node.metadata(),
-                knowledge::quorum,
+                nodeMetadata::quorum,
                 lifecycle::isOutOfTouch,
                 storage::directories,
                 partitions::conditionOf,
@@ -355,7 +360,7 @@ record NodeServices(
                         transactions.router(),
                         node.environment().memory(),
                         node.clock());
-        transactions.connect(node, knowledge.transactions(), operations, producerIds, stop);
+        transactions.connect(node, nodeMetadata.transactions(), operations, producerIds, stop);
         stop.add(Stage.REST, "log operations", operations);
         return operations;
     }
@@ -414,15 +419,15 @@ record NodeServices(
                         node.clock(),
                         node.metadata(),
                         served.health().census(),
-                        () -> knowledge.quorum().map(MetadataQuorum::status),
-                        () -> knowledge.quorum().map(MetadataQuorum::syncSeconds).orElse(0.0),
+                        () -> nodeMetadata.quorum().map(MetadataQuorum::status),
+                        () -> nodeMetadata.quorum().map(MetadataQuorum::syncSeconds).orElse(0.0),
                         node::coordination,
                         HostedPartitions.of(partitions),
                         history.remembered()::lag,
                         storage::directories,
                         node.server().calls(),
                         node.server().connections(),
-                        born.sockets().tls().map(tls -> tls::status),
+                        bootstrap.sockets().tls().map(tls -> tls::status),
                         served.logs().traffic(),
                         served.access().record(),
                         served.health()::assess,
@@ -441,18 +446,20 @@ record NodeServices(
                 () -> served.health().readinessBlocker().or(catchUp::missing),
                 node.scans(),
                 node.timers());
-        born.http().admin().ifPresent(port -> port.show(metrics, health::notReady));
-        served.features().sites().forEach(born.http()::serve);
+        bootstrap.http().admin().ifPresent(port -> port.show(metrics, health::notReady));
+        served.features().sites().forEach(bootstrap.http()::serve);
     }
 
     private VoterChanges voterChanges() {
         return new VoterChanges(
                 node.nodeId(),
-                knowledge.raftAddress(),
-                knowledge::quorum,
+                nodeMetadata.raftAddress(),
+                nodeMetadata::quorum,
                 new GrpcVoterWords(
-                        born.identity().clusterId(), node.channels(), knowledge.neighbours()),
-                knowledge.loop(),
+                        bootstrap.identity().clusterId(),
+                        node.channels(),
+                        nodeMetadata.neighbours()),
+                nodeMetadata.loop(),
                 node.clock());
     }
 }

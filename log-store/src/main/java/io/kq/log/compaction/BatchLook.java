@@ -41,32 +41,39 @@ public final class BatchLook {
      * The same on a thread that serves others meanwhile: what takes long is refused where there was
      * much of it.
      *
-     * @param pace of the node
+     * @param limiter of the node
      * @param nowMillis wall clock
      */
     public static <T> T inPassing(
-            ByteBuffer batch, LookPace pace, long nowMillis, Function<RecordReader, T> look) {
+            ByteBuffer batch,
+            DecompressionLimiter limiter,
+            long nowMillis,
+            Function<RecordReader, T> look) {
         RecordReader small = null;
         try {
-            small = RecordReader.open(batch, LookPace.FREE_BYTES);
+            small = RecordReader.open(batch, DecompressionLimiter.FREE_BYTES);
         } catch (RejectedException larger) {
-            pace.require(nowMillis);
+            limiter.require(nowMillis);
         }
-        return small == null ? large(batch, pace, nowMillis, look) : look.apply(small);
+        return small == null ? large(batch, limiter, nowMillis, look) : look.apply(small);
     }
 
     private static <T> T large(
-            ByteBuffer batch, LookPace pace, long nowMillis, Function<RecordReader, T> look) {
+            ByteBuffer batch,
+            DecompressionLimiter limiter,
+            long nowMillis,
+            Function<RecordReader, T> look) {
         Unpacked unpacked;
         try {
             unpacked = BUDGET.nextToRead(batch.duplicate());
         } catch (RejectedException refusal) {
             if (refusal.code() != ErrorCode.OVERLOADED) {
-                pace.took(RecordChoice.PLAIN_BYTES_MAX, nowMillis); // as much was looked at in vain
+                limiter.took(
+                        RecordChoice.PLAIN_BYTES_MAX, nowMillis); // as much was looked at in vain
             }
             throw refusal;
         }
-        pace.took(unpacked.reader().heldBytes(), nowMillis);
+        limiter.took(unpacked.reader().heldBytes(), nowMillis);
         return applied(unpacked, look);
     }
 
@@ -86,26 +93,26 @@ public final class BatchLook {
         return copies ? withRecords(batch, use) : BUDGET.withRecordsToRead(batch, use);
     }
 
-    /** The same on an event loop: also OVERLOADED if the node's pace is exceeded. */
+    /** The same on an event loop: also OVERLOADED if the node's limit is exceeded. */
     public static <T> T paced(
             BatchBytes batch,
             boolean copies,
-            LookPace pace,
+            DecompressionLimiter limiter,
             long nowMillis,
             Function<ByteBuffer, T> use) {
-        pace.require(nowMillis);
+        limiter.require(nowMillis);
         try {
             return withRecords(
                     batch,
                     copies,
                     records -> {
-                        pace.took(records.remaining(), nowMillis);
+                        limiter.took(records.remaining(), nowMillis);
                         return use.apply(records);
                     });
         } catch (RejectedException rejection) {
             if (rejection.code() == ErrorCode.CORRUPT_BATCH) {
                 // How much was decompressed in vain is not known.
-                pace.took(RecordChoice.PLAIN_BYTES_MAX, nowMillis);
+                limiter.took(RecordChoice.PLAIN_BYTES_MAX, nowMillis);
             }
             throw rejection;
         }

@@ -40,7 +40,7 @@ final class BrokerSessionTracker {
 
     private static final Duration STALL_RECHECK = Duration.ofMillis(100);
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final ControllerPorts ports;
     private final String clusterId;
     private final long sessionNanos;
@@ -58,14 +58,14 @@ final class BrokerSessionTracker {
      *     for a controlled shutdown
      */
     BrokerSessionTracker(
-            ControllerWritePath tenure,
+            ControllerWritePath writePath,
             ControllerPorts ports,
             String clusterId,
             Duration session,
             BrokerDecisions decisions,
             Optional<ReachabilityKeeper> reachability,
             Runnable onTransition) {
-        this.tenure = tenure;
+        this.writePath = writePath;
         this.ports = ports;
         this.clusterId = clusterId;
         this.sessionNanos = session.toNanos();
@@ -83,7 +83,7 @@ final class BrokerSessionTracker {
         lastTickNanos = nowNanos;
         long silence = Math.min(former.silence().toNanos(), sessionNanos / 2);
         List<BrokerImage> unfenced =
-                tenure.image().allBrokers().stream().filter(broker -> !broker.fenced()).toList();
+                writePath.image().allBrokers().stream().filter(broker -> !broker.fenced()).toList();
         for (BrokerImage broker : unfenced) {
             long heard = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
             renewSession(broker.id(), broker.brokerEpoch(), heard);
@@ -96,7 +96,7 @@ final class BrokerSessionTracker {
     }
 
     private void dialNextAwaited() {
-        if (!tenure.isOver()) {
+        if (!writePath.isOver()) {
             takeover.nextToDial().ifPresent(broker -> probeAndFence(broker, this::dialNextAwaited));
         }
     }
@@ -115,7 +115,7 @@ final class BrokerSessionTracker {
             return;
         }
         reachability.ifPresent(keeper -> keeper.onContact(registration.brokerId()));
-        BrokerImage registered = tenure.image().brokers().get(registration.brokerId());
+        BrokerImage registered = writePath.image().brokers().get(registration.brokerId());
         if (registered == null) {
             enqueueRegistration(registration, BrokerDecisions.NONE_GONE, reply);
         } else if (registered.incarnationId().equals(registration.incarnationId())) {
@@ -134,7 +134,7 @@ final class BrokerSessionTracker {
      */
     private void reopenSession(
             BrokerImage registered, Registration registration, CompletableFuture<Long> reply) {
-        if (tenure.isStalled()) {
+        if (writePath.isStalled()) {
             renewSessionIfOpen(registered.id(), registered.brokerEpoch());
             reply.completeExceptionally(Refusals.stalled());
         } else {
@@ -158,7 +158,7 @@ final class BrokerSessionTracker {
                             session != null
                                     && session.brokerEpoch() == registered.brokerEpoch()
                                     && session.heardSince(sinceNanos);
-                    if (tenure.isOver()) {
+                    if (writePath.isOver()) {
                         reply.completeExceptionally(Refusals.notController());
                     } else if (answer == Answer.ANSWERED || heard) {
                         reply.completeExceptionally(inUse(registered));
@@ -186,7 +186,7 @@ final class BrokerSessionTracker {
 
     private void enqueueRegistration(
             Registration registration, long replacedEpoch, CompletableFuture<Long> reply) {
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) ->
                                 decisions.register(registration, replacedEpoch, image, turn),
@@ -203,7 +203,8 @@ final class BrokerSessionTracker {
                 registration.brokerId(),
                 brokerEpoch,
                 registration.incarnationId(),
-                tenure.image()
+                writePath
+                        .image()
                         .broker(registration.brokerId())
                         .filter(BrokerImage::cleanShutdown)
                         .isPresent());
@@ -214,7 +215,7 @@ final class BrokerSessionTracker {
     private BrokerSession renewSession(int brokerId, long brokerEpoch, long nowNanos) {
         BrokerSession session = sessions.get(brokerId);
         if (session == null || session.brokerEpoch() != brokerEpoch) {
-            session = new BrokerSession(brokerId, brokerEpoch, tenure.image().index(), nowNanos);
+            session = new BrokerSession(brokerId, brokerEpoch, writePath.image().index(), nowNanos);
             sessions.put(brokerId, session);
         }
         session.heard(nowNanos);
@@ -236,11 +237,11 @@ final class BrokerSessionTracker {
     HeartbeatAnswer heartbeat(
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown) {
         reachability.ifPresent(keeper -> keeper.onContact(brokerId));
-        if (tenure.isStalled()) {
+        if (writePath.isStalled()) {
             renewSessionIfOpen(brokerId, brokerEpoch);
             throw Refusals.stalled();
         }
-        BrokerImage broker = tenure.image().brokers().get(brokerId);
+        BrokerImage broker = writePath.image().brokers().get(brokerId);
         if (broker == null || broker.brokerEpoch() != brokerEpoch) {
             throw BrokerDecisions.fencedEpoch(brokerId, brokerEpoch);
         }
@@ -254,7 +255,7 @@ final class BrokerSessionTracker {
             unfence(session);
         }
         return new HeartbeatAnswer(
-                tenure.term(),
+                writePath.term(),
                 broker.fenced(),
                 session.wantsShutdown() && mayShutDown(broker, session));
     }
@@ -272,11 +273,11 @@ final class BrokerSessionTracker {
             return false;
         }
         boolean handedOver =
-                broker.shuttingDown() && decisions.hasHandedOver(broker.id(), tenure.image());
+                broker.shuttingDown() && decisions.hasHandedOver(broker.id(), writePath.image());
         if (!handedOver) {
             shutDown(session);
         }
-        return handedOver && !decisions.awaitsDemoted(broker.id(), tenure.image());
+        return handedOver && !decisions.awaitsDemoted(broker.id(), writePath.image());
     }
 
     boolean defersIsrProposalsOf(int brokerId) {
@@ -335,7 +336,8 @@ final class BrokerSessionTracker {
             // Fencing a broker with many partitions is slow, and the next in the queue may recover
             // meanwhile.
             BooleanSupplier causeHolds = () -> keeper.needsFencing(brokerId);
-            tenure.image()
+            writePath
+                    .image()
                     .broker(brokerId)
                     .filter(broker -> !broker.fenced() && causeHolds.getAsBoolean())
                     .map(BrokerImage::brokerEpoch)
@@ -357,7 +359,7 @@ final class BrokerSessionTracker {
         BooleanSupplier stillSilent = () -> notHeardSince(broker, sinceNanos);
         Runnable redial =
                 () -> {
-                    if (!tenure.isOver()
+                    if (!writePath.isOver()
                             && unfenced(broker.id(), broker.brokerEpoch()).isPresent()
                             && stillSilent.getAsBoolean()) {
                         probeAndFence(broker, sinceNanos, earlierDials + 1, () -> {});
@@ -385,7 +387,7 @@ final class BrokerSessionTracker {
         if (answer != Answer.REFUSED && answer != Answer.REPLACED) {
             return;
         }
-        if (tenure.isStalled()) {
+        if (writePath.isStalled()) {
             // The queue rejects operations during a stall, so try again later.
             ports.loop().schedule(STALL_RECHECK, () -> fenceIfGone(broker, answer, stillSilent));
         } else {
@@ -395,7 +397,7 @@ final class BrokerSessionTracker {
 
     /** Returns the incarnation with this broker epoch, unless it was fenced or replaced. */
     private Optional<BrokerImage> unfenced(int brokerId, long brokerEpoch) {
-        return Optional.ofNullable(tenure.image().brokers().get(brokerId))
+        return Optional.ofNullable(writePath.image().brokers().get(brokerId))
                 .filter(broker -> broker.brokerEpoch() == brokerEpoch && !broker.fenced());
     }
 
@@ -476,7 +478,7 @@ final class BrokerSessionTracker {
             String logMessage,
             String cause,
             Decision.Decider<Boolean> decider) {
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         decider,
                         new Outcome<>(

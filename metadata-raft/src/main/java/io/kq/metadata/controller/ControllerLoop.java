@@ -74,7 +74,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     private volatile Consumer<MetadataRecord> comparisonObserver = election -> {};
 
     private record ActiveController(
-            ControllerWritePath tenure,
+            ControllerWritePath writePath,
             BrokerSessionTracker sessions,
             PeriodicElections leaders,
             DemotionKeeper demotions,
@@ -215,7 +215,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                     .survey(
                             election,
                             surveyed ->
-                                    current.tenure()
+                                    current.writePath()
                                             .enqueue(
                                                     handlers.pending(
                                                             requestId,
@@ -223,7 +223,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                                             validated,
                                                             outcome)));
         } else {
-            current.tenure().enqueue(handlers.pending(requestId, operation, validated, outcome));
+            current.writePath().enqueue(handlers.pending(requestId, operation, validated, outcome));
         }
     }
 
@@ -312,7 +312,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     }
 
     private void activate(long term, FormerLeader former) {
-        if (activeController != null && activeController.tenure().term() >= term) {
+        if (activeController != null && activeController.writePath().term() >= term) {
             return;
         }
         resign();
@@ -322,13 +322,13 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                 "the log is of cluster %s, not %s",
                 image.cluster().id(),
                 clusterId);
-        ControllerWritePath tenure =
+        ControllerWritePath writePath =
                 new ControllerWritePath(term, ports, config, this::onOutcomeUnknown);
         PeriodicElections leaders =
-                new PeriodicElections(tenure, ports, config, comparisonObserver);
+                new PeriodicElections(writePath, ports, config, comparisonObserver);
         BrokerSessionTracker sessions =
                 new BrokerSessionTracker(
-                        tenure,
+                        writePath,
                         ports,
                         clusterId,
                         config.brokerSession(),
@@ -336,29 +336,29 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                         reachability.map(
                                 reachabilityPorts ->
                                         new ReachabilityKeeper(
-                                                tenure,
+                                                writePath,
                                                 ports,
                                                 reachabilityPorts,
                                                 disks,
                                                 config.brokerSession())),
                         leaders::checkSoon);
-        StaticMinIsr minIsr = new StaticMinIsr(tenure, config.topicDefaults().minIsr());
+        StaticMinIsr minIsr = new StaticMinIsr(writePath, config.topicDefaults().minIsr());
         DemotionKeeper demotions =
-                new DemotionKeeper(tenure, brokerDecisions, disks, ports.clock().nanoTime());
-        activeController = new ActiveController(tenure, sessions, leaders, demotions, minIsr);
+                new DemotionKeeper(writePath, brokerDecisions, disks, ports.clock().nanoTime());
+        activeController = new ActiveController(writePath, sessions, leaders, demotions, minIsr);
         LOG.info("Became active controller term={} index={}", term, image.index());
         sessions.begin(former, ports.clock().nanoTime());
-        enqueueStartupOperations(tenure);
+        enqueueStartupOperations(writePath);
         minIsr.check();
-        scheduleTick(tenure);
+        scheduleTick(writePath);
     }
 
     /**
      * Queues the first operations of a term: bootstrap the cluster if it is new, and finish the
      * leader elections that the previous controller left incomplete.
      */
-    private void enqueueStartupOperations(ControllerWritePath tenure) {
-        tenure.enqueue(
+    private void enqueueStartupOperations(ControllerWritePath writePath) {
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) ->
                                 ClusterDecisions.create(
@@ -369,11 +369,11 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                         turn),
                         Outcome.ignored()));
         // Before any broker registers, so that a node that is ready can authenticate these users.
-        tenure.createFirstUsers();
-        tenure.enqueue(
+        writePath.createFirstUsers();
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> brokerDecisions.electMissingLeaders(image),
-                        new Outcome<>(done -> active = !tenure.isOver(), error -> {})));
+                        new Outcome<>(done -> active = !writePath.isOver(), error -> {})));
     }
 
     private void onOutcomeUnknown() {
@@ -404,18 +404,18 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         ActiveController previous = activeController;
         activeController = null;
         if (previous != null) {
-            LOG.info("Resigned as active controller term={}", previous.tenure().term());
-            previous.tenure().end();
+            LOG.info("Resigned as active controller term={}", previous.writePath().term());
+            previous.writePath().end();
         }
     }
 
-    private void scheduleTick(ControllerWritePath tenure) {
+    private void scheduleTick(ControllerWritePath writePath) {
         ports.loop()
                 .schedule(
                         TICK_INTERVAL,
                         () -> {
                             ActiveController current = activeController;
-                            if (current == null || current.tenure() != tenure) {
+                            if (current == null || current.writePath() != writePath) {
                                 return;
                             }
                             long nowNanos = ports.clock().nanoTime();
@@ -423,8 +423,8 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                             current.leaders().tick(nowNanos);
                             current.demotions().tick(nowNanos);
                             current.minIsr().check();
-                            tenure.tick(nowNanos);
-                            scheduleTick(tenure);
+                            writePath.tick(nowNanos);
+                            scheduleTick(writePath);
                         });
     }
 }

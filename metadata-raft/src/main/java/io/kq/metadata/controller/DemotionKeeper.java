@@ -17,18 +17,18 @@ final class DemotionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DemotionKeeper.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final BrokerDecisions decisions;
     private final DiskReports reports;
     private long checkedNanos;
     private int pending;
 
     DemotionKeeper(
-            ControllerWritePath tenure,
+            ControllerWritePath writePath,
             BrokerDecisions decisions,
             DiskReports reports,
             long nowNanos) {
-        this.tenure = tenure;
+        this.writePath = writePath;
         this.decisions = decisions;
         this.reports = reports;
         this.checkedNanos = nowNanos;
@@ -48,7 +48,7 @@ final class DemotionKeeper {
                         id,
                         (image, turn) -> decisions.demote(id, epoch, image));
             } else if (report.condition() == DiskReport.Condition.HEALTHY
-                    && Demotion.isDemoted(id, tenure.image())) {
+                    && Demotion.isDemoted(id, writePath.image())) {
                 enqueue(
                         "Reinstated broker={}",
                         id,
@@ -58,9 +58,9 @@ final class DemotionKeeper {
     }
 
     private void enqueue(String message, int brokerId, Decision.Decider<Boolean> decider) {
-        boolean before = Demotion.isDemoted(brokerId, tenure.image());
+        boolean before = Demotion.isDemoted(brokerId, writePath.image());
         pending++;
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         decider,
                         new Outcome<>(

@@ -38,7 +38,7 @@ final class PeriodicElections {
     /** The most partitions in one log survey. The rest wait for the next. */
     private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final Consumer<MetadataRecord> comparisonObserver;
     private final LogSurveys surveys;
     private final UncleanElector unclean;
@@ -56,14 +56,14 @@ final class PeriodicElections {
     private boolean restoring;
 
     PeriodicElections(
-            ControllerWritePath tenure,
+            ControllerWritePath writePath,
             ControllerPorts ports,
             ControllerConfig config,
             Consumer<MetadataRecord> comparisonObserver) {
         this.comparisonObserver = comparisonObserver;
-        this.tenure = tenure;
+        this.writePath = writePath;
         this.surveys = new LogSurveys(ports);
-        this.unclean = new UncleanElector(tenure, surveys, config);
+        this.unclean = new UncleanElector(writePath, surveys, config);
         this.preferredDelayNanos = config.preferredLeaderPause().toNanos();
         this.lastCheckNanos = ports.clock().nanoTime() - CHECK_INTERVAL.toNanos();
     }
@@ -81,7 +81,7 @@ final class PeriodicElections {
 
     private void checkLeaders(long nowNanos) {
         lastCheckNanos = nowNanos;
-        MetadataImage image = tenure.image();
+        MetadataImage image = writePath.image();
         startLogComparison(image);
         unclean.check(image, nowNanos);
         restorePreferred(image, nowNanos);
@@ -121,7 +121,7 @@ final class PeriodicElections {
      * partitions, or of all leaderless ones if it names none.
      */
     void survey(ElectLeaders operation, Consumer<ElectLeaders> callback) {
-        MetadataImage image = tenure.image();
+        MetadataImage image = writePath.image();
         List<TopicIdPartition> leaderless = new ArrayList<>();
         if (operation.partitions().isEmpty()) {
             image.displacedPartitions()
@@ -138,7 +138,7 @@ final class PeriodicElections {
     }
 
     private void onSurveyed(List<LogSurvey> found) {
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> compare(found, image),
                         new Outcome<>(this::onCompared, error -> surveying = false)));
@@ -152,7 +152,7 @@ final class PeriodicElections {
 
     private void onCompared(List<Compared> partitions) {
         surveying = false;
-        surveys.requestDeletions(partitions, tenure.image());
+        surveys.requestDeletions(partitions, writePath.image());
         if (comparisonLog.log(partitions, lastCheckNanos)) {
             checkSoon();
         }
@@ -178,7 +178,7 @@ final class PeriodicElections {
             return;
         }
         restoring = true;
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         (latest, turn) -> ElectionDecisions.restorePreferred(due, latest),
                         new Outcome<>(this::onPreferredElected, error -> restoring = false)));

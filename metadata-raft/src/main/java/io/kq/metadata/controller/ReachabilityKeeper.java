@@ -31,7 +31,7 @@ final class ReachabilityKeeper {
     /** A longer session would keep a frozen leader in place for too long. */
     private static final int SESSION_FACTOR_MAX = 4;
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final ControllerPorts ports;
     private final ReachabilityPorts reachabilityPorts;
     private final DiskReports disks;
@@ -65,12 +65,12 @@ final class ReachabilityKeeper {
     }
 
     ReachabilityKeeper(
-            ControllerWritePath tenure,
+            ControllerWritePath writePath,
             ControllerPorts ports,
             ReachabilityPorts reachabilityPorts,
             DiskReports disks,
             Duration session) {
-        this.tenure = tenure;
+        this.writePath = writePath;
         this.ports = ports;
         this.reachabilityPorts = reachabilityPorts;
         this.disks = disks;
@@ -100,7 +100,7 @@ final class ReachabilityKeeper {
 
     /** Records a call from a node, even one that the controller rejects. */
     void onContact(int nodeId) {
-        if (nodeId != reachabilityPorts.nodeId() && tenure.image().broker(nodeId).isPresent()) {
+        if (nodeId != reachabilityPorts.nodeId() && writePath.image().broker(nodeId).isPresent()) {
             isolation.onContact(nodeId, ports.clock().nanoTime());
         }
     }
@@ -111,7 +111,7 @@ final class ReachabilityKeeper {
             return;
         }
         Node node = track(broker, nowNanos);
-        node.state.onHeartbeat(appliedIndex, tenure.image().index(), broker.fenced(), nowNanos);
+        node.state.onHeartbeat(appliedIndex, writePath.image().index(), broker.fenced(), nowNanos);
         if (!node.state.wasReached() && node.state.isInDoubt(nowNanos)) {
             // A starting node should not wait for the next round of probes.
             probe(node);
@@ -238,7 +238,8 @@ final class ReachabilityKeeper {
     }
 
     private boolean isGone(Node node, long nowNanos) {
-        return tenure.image()
+        return writePath
+                .image()
                 .broker(node.id)
                 .filter(broker -> broker.brokerEpoch() == node.brokerEpoch)
                 .filter(broker -> !broker.fenced() || !node.state.isSilentForASession(nowNanos))
@@ -255,7 +256,7 @@ final class ReachabilityKeeper {
 
     /** If most brokers look unreachable, the fault is elsewhere, and nobody could take over. */
     private boolean suspectsAreFew(long nowNanos) {
-        int brokers = tenure.image().isControllerOnly(reachabilityPorts.nodeId()) ? 0 : 1;
+        int brokers = writePath.image().isControllerOnly(reachabilityPorts.nodeId()) ? 0 : 1;
         int suspects = 0;
         for (Node node : nodes.values()) {
             if (node.hostsReplicas) {
@@ -281,7 +282,7 @@ final class ReachabilityKeeper {
             // On a new connection, and only the registered process counts: one that is starting
             // has no session either. A sick disk explains a peer's silence.
             Dials.await(
-                    ports.probe().probe(tenure.image().broker(id).orElseThrow()),
+                    ports.probe().probe(writePath.image().broker(id).orElseThrow()),
                     ports.loop(),
                     answer ->
                             isolation.onProbed(
@@ -346,7 +347,7 @@ final class ReachabilityKeeper {
     }
 
     private List<Integer> otherVoters() {
-        return tenure.image().voters().voters().stream()
+        return writePath.image().voters().voters().stream()
                 .map(Voter::nodeId)
                 .filter(id -> id != reachabilityPorts.nodeId())
                 .toList();
@@ -354,7 +355,7 @@ final class ReachabilityKeeper {
 
     /** The controller's peers, as {@link ControllerIsolation} defines them. */
     private List<Integer> peers() {
-        MetadataImage image = tenure.image();
+        MetadataImage image = writePath.image();
         List<Integer> voters = otherVoters();
         return (voters.isEmpty() ? nodes.keySet().stream() : voters.stream())
                 .filter(id -> image.broker(id).filter(broker -> !broker.fenced()).isPresent())

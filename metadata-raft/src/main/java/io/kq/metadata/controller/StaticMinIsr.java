@@ -8,21 +8,21 @@ import io.kq.metadata.decision.ConfigDecisions;
  */
 final class StaticMinIsr {
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final int value;
     private boolean writing;
 
-    StaticMinIsr(ControllerWritePath tenure, int value) {
-        this.tenure = tenure;
+    StaticMinIsr(ControllerWritePath writePath, int value) {
+        this.writePath = writePath;
         this.value = value;
     }
 
     void check() {
-        if (writing || !ConfigDecisions.needsStaticMinIsr(value, tenure.image())) {
+        if (writing || !ConfigDecisions.needsStaticMinIsr(value, writePath.image())) {
             return;
         }
         writing = true;
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> ConfigDecisions.storeStaticMinIsr(value, image),
                         new Outcome<>(done -> writing = false, rejection -> writing = false)));

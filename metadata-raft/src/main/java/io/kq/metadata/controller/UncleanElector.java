@@ -25,7 +25,7 @@ final class UncleanElector {
 
     private static final int PARTITIONS_PER_SURVEY_MAX = 1_000;
 
-    private final ControllerWritePath tenure;
+    private final ControllerWritePath writePath;
     private final LogSurveys surveys;
     private final UncleanElectionPolicy policy;
     private final long delayNanos;
@@ -40,8 +40,8 @@ final class UncleanElector {
     /** The epoch tells one outage from the next, even if no check saw the leader between them. */
     private record Outage(TopicIdPartition partition, int leaderEpoch) {}
 
-    UncleanElector(ControllerWritePath tenure, LogSurveys surveys, ControllerConfig config) {
-        this.tenure = tenure;
+    UncleanElector(ControllerWritePath writePath, LogSurveys surveys, ControllerConfig config) {
+        this.writePath = writePath;
         this.surveys = surveys;
         this.policy = new UncleanElectionPolicy(config.uncleanElectionDefault());
         this.delayNanos = config.brokerSession().toNanos();
@@ -82,7 +82,7 @@ final class UncleanElector {
     }
 
     private void elect(List<LogSurvey> surveyed) {
-        tenure.enqueue(
+        writePath.enqueue(
                 PendingOperation.internal(
                         (image, turn) -> policy.elect(surveyed, image),
                         new Outcome<>(this::onElected, rejection -> electing = false)));

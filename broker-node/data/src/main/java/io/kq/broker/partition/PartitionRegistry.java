@@ -116,7 +116,7 @@ public final class PartitionRegistry implements AutoCloseable {
             Clock clock,
             FaultHandler faults,
             TopicSettings defaults,
-            Outside dependencies) {
+            PartitionDependencies dependencies) {
         this.store = store;
         this.fileThreads = new FileThreads(dependencies.threads());
         this.logsAtStartup = store.partitions();

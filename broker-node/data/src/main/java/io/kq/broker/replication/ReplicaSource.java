@@ -28,10 +28,10 @@ final class ReplicaSource implements CreditedSource {
     private long offset;
     private @Nullable ColdRead coldRead;
 
-    /** As last pushed. */
+    /** The high watermark in the last push. A change is pushed even without records. */
     private long highWatermark = UNTOLD;
 
-    /** As last pushed. */
+    /** The log start offset in the last push. */
     private long logStartOffset = UNTOLD;
 
     ReplicaSource(

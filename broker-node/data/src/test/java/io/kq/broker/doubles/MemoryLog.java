@@ -11,8 +11,8 @@ import io.kq.log.TransactionLog;
 import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.compaction.DirtyRange;
-import io.kq.log.compaction.LookPace;
 import io.kq.log.producer.ProducerState;
 import io.kq.log.recovery.Damage;
 import io.kq.log.recovery.RecoveryReport;
@@ -391,7 +391,7 @@ public final class MemoryLog implements PartitionLog {
 
     @Override
     public synchronized BatchValidator validator() {
-        return new BatchValidator(config, new LookPace());
+        return new BatchValidator(config, new DecompressionLimiter());
     }
 
     @Override

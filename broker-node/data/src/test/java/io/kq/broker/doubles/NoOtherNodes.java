@@ -1,6 +1,6 @@
 package io.kq.broker.doubles;
 
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.core.follower.FollowerEffect.Acknowledge;
 import io.kq.broker.partition.core.follower.FollowerEffect.Subscribe;
 import io.kq.broker.partition.core.follower.FollowerEffect.Unsubscribe;
@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 /** A node that reaches no other: no leader to follow, and nobody to propose to. */
 public final class NoOtherNodes implements LeaderLinks, IsrProposals {
 
-    public static Outside outside() {
+    public static PartitionDependencies outside() {
         NoOtherNodes none = new NoOtherNodes();
-        return new Outside(
+        return new PartitionDependencies(
                 none, none, new LeaderCore(new LagBounds(1L << 40, 1L << 40)), new KeptMemories());
     }
 

@@ -50,7 +50,7 @@ class PartitionRegistryTest {
         return newProcess(NoOtherNodes.outside());
     }
 
-    private PartitionRegistry newProcess(Outside outside) {
+    private PartitionRegistry newProcess(PartitionDependencies outside) {
         return new PartitionRegistry(
                 store,
                 metadata,
@@ -185,9 +185,12 @@ class PartitionRegistryTest {
     @Test
     void appliesConfigChangedAfterAFollowerReplacedItsLog() {
         SilentLeader leader = new SilentLeader();
-        Outside none = NoOtherNodes.outside();
+        PartitionDependencies none = NoOtherNodes.outside();
         registry.close();
-        registry = newProcess(new Outside(leader, none.controller(), none.core(), none.memories()));
+        registry =
+                newProcess(
+                        new PartitionDependencies(
+                                leader, none.controller(), none.core(), none.memories()));
         registry.registered(40);
         TopicIdPartition id = new TopicIdPartition(metadata.topic("t", Map.of(), 2), 0);
         metadata.lead("t", 0, 2, List.of(1, 2));
@@ -283,10 +286,10 @@ class PartitionRegistryTest {
                         refusal.complete(evidence);
                     }
                 };
-        Outside usual = NoOtherNodes.outside();
+        PartitionDependencies usual = NoOtherNodes.outside();
         registry =
                 newProcess(
-                        new Outside(
+                        new PartitionDependencies(
                                 usual.leaders(),
                                 usual.controller(),
                                 usual.core(),

@@ -69,7 +69,7 @@ class ReadRoutingTest {
                     Clock.system(),
                     (where, cause) -> faults.add(cause),
                     TopicSettings.BUILT_IN,
-                    new Outside(
+                    new PartitionDependencies(
                             leader,
                             new NoOtherNodes(),
                             new LeaderCore(new LagBounds(1L << 40, 1L << 40)),

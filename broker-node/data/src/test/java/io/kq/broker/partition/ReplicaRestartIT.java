@@ -55,14 +55,14 @@ class ReplicaRestartIT {
         store =
                 LogStore.open(
                         directories, offline, LogStoreConfig.defaults(), Clock.system(), handler);
-        Outside none = NoOtherNodes.outside();
+        PartitionDependencies none = NoOtherNodes.outside();
         IsrProposals controller =
                 (epoch, proposals) -> {
                     proposed.addAll(proposals);
                     return none.controller().propose(epoch, proposals);
                 };
-        Outside outside =
-                new Outside(
+        PartitionDependencies outside =
+                new PartitionDependencies(
                         none.leaders(),
                         controller,
                         none.core(),

@@ -88,13 +88,14 @@ class StoppedReplicaIT implements LeaderLinks {
                         LogStoreConfig.defaults(),
                         Clock.system(),
                         handler);
-        Outside none = NoOtherNodes.outside();
+        PartitionDependencies none = NoOtherNodes.outside();
         IsrProposals controller =
                 (epoch, proposals) -> {
                     proposed.addAll(proposals);
                     return none.controller().propose(epoch, proposals);
                 };
-        Outside outside = new Outside(this, controller, none.core(), none.memories());
+        PartitionDependencies outside =
+                new PartitionDependencies(this, controller, none.core(), none.memories());
         registry =
                 new PartitionRegistry(
                         store,

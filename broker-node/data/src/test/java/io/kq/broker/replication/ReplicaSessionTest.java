@@ -8,7 +8,7 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.KeptMemories;
 import io.kq.broker.doubles.MemoryLogStore;
 import io.kq.broker.doubles.NoOtherNodes;
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.ReplicaSubscription;
@@ -51,7 +51,7 @@ class ReplicaSessionTest {
                     Clock.system(),
                     (where, cause) -> faults.add(where + ": " + cause),
                     TopicSettings.BUILT_IN,
-                    new Outside(
+                    new PartitionDependencies(
                             NoOtherNodes.outside().leaders(),
                             (brokerEpoch, proposals) -> {
                                 proposals.forEach(

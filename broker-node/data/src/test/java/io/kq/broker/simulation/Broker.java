@@ -4,7 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import io.kq.broker.fetch.PartitionReads;
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
@@ -113,8 +113,8 @@ final class Broker {
                         TIERING,
                         2);
         LagBounds lag = new LagBounds(MILLISECONDS.toNanos(1_500), MILLISECONDS.toNanos(500));
-        Outside outside =
-                new Outside(
+        PartitionDependencies outside =
+                new PartitionDependencies(
                         streams,
                         (epoch, proposals) ->
                                 cluster.wire.submit(

@@ -1,4 +1,4 @@
 package io.kq.client.batch;
 
-/** Who writes, to a broker that remembers sequences. */
+/** The id and epoch of an idempotent producer. */
 public record ProducerIdentity(long producerId, short epoch) {}

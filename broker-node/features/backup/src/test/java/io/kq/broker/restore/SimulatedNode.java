@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.doubles.KeptMemories;
 import io.kq.broker.doubles.NoOtherNodes;
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
@@ -103,8 +103,8 @@ final class SimulatedNode implements AutoCloseable {
                         new TieringConfig(INTERVAL, INTERVAL, INTERVAL, 2 << 10, 2),
                         1);
         NoOtherNodes none = new NoOtherNodes();
-        Outside outside =
-                new Outside(
+        PartitionDependencies outside =
+                new PartitionDependencies(
                         none,
                         none,
                         NoOtherNodes.outside().core(),

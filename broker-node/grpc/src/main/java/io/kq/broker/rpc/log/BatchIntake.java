@@ -24,16 +24,16 @@ import java.util.concurrent.TimeUnit;
  */
 final class BatchIntake {
 
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final CallOrigin origin;
     private final BatchAppender appender;
     private final Map<TopicPartition, ProduceLane> lanes = new HashMap<>();
     private final Map<Integer, ProduceForward> forwards = new HashMap<>();
 
-    BatchIntake(LogRooms rooms, CallOrigin origin) {
-        this.rooms = rooms;
+    BatchIntake(LogServiceContext serviceContext, CallOrigin origin) {
+        this.serviceContext = serviceContext;
         this.origin = origin;
-        this.appender = rooms.operations().appender();
+        this.appender = serviceContext.operations().appender();
     }
 
     /** Samples the time. */
@@ -76,7 +76,7 @@ final class BatchIntake {
         ProduceRoute route =
                 lane != null
                         ? lane.route()
-                        : rooms.operations().produceRoute(origin.context(), partition);
+                        : serviceContext.operations().produceRoute(origin.context(), partition);
         TransactionClaim transaction =
                 isTransactional(entry) ? route.authorize(entry.transactionalId()) : null;
         Optional<RemoteLeader> remote = route.resolve(entry.topicId());
@@ -103,14 +103,14 @@ final class BatchIntake {
 
     private void forward(
             ProduceFrame.Entry entry, PendingBatch pending, ProduceLane lane, RemoteLeader remote) {
-        if (!rooms.mayForward(origin)) {
+        if (!serviceContext.mayForward(origin)) {
             throw remote.notLeader();
         }
         appender.flush();
         pending.stand(lane);
         ProduceForward forward = forwards.get(remote.nodeId());
         if (forward == null || !forward.add(entry, pending)) {
-            forward = ProduceForward.open(rooms, origin, remote);
+            forward = ProduceForward.open(serviceContext, origin, remote);
             forwards.put(remote.nodeId(), forward);
             if (!forward.add(entry, pending)) {
                 throw forward.neverSent();

@@ -22,7 +22,7 @@ final class DeleteRecordsCall {
     private DeleteRecordsCall() {}
 
     static CompletableFuture<DeleteRecordsResponse> start(
-            LogRooms rooms, CallOrigin origin, DeleteRecordsRequest request) {
+            LogServiceContext serviceContext, CallOrigin origin, DeleteRecordsRequest request) {
         List<Deletion> deletions =
                 request.getDeletionsList().stream()
                         .map(
@@ -33,7 +33,7 @@ final class DeleteRecordsCall {
                                                 one.getBeforeOffset()))
                         .toList();
         List<Routed<Long>> routed =
-                rooms.operations().deletions().delete(origin.context(), deletions);
+                serviceContext.operations().deletions().delete(origin.context(), deletions);
         List<CompletableFuture<RecordDeletionResult>> results = new ArrayList<>();
         for (int i = 0; i < routed.size(); i++) {
             RecordDeletion deletion = request.getDeletions(i);
@@ -41,7 +41,7 @@ final class DeleteRecordsCall {
                     routed.get(i)
                             .orForward(
                                     start -> named(deletion).setLogStartOffset(start).build(),
-                                    leader -> forward(rooms, origin, leader, deletion))
+                                    leader -> forward(serviceContext, origin, leader, deletion))
                             .exceptionally(failure -> failed(deletion, failure)));
         }
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
@@ -56,12 +56,15 @@ final class DeleteRecordsCall {
     }
 
     private static CompletableFuture<RecordDeletionResult> forward(
-            LogRooms rooms, CallOrigin origin, RemoteLeader leader, RecordDeletion deletion) {
-        if (!rooms.mayForward(origin)) {
+            LogServiceContext serviceContext,
+            CallOrigin origin,
+            RemoteLeader leader,
+            RecordDeletion deletion) {
+        if (!serviceContext.mayForward(origin)) {
             throw leader.notLeader();
         }
         return LeaderCalls.ask(
-                        rooms,
+                        serviceContext,
                         origin,
                         leader,
                         LogServiceGrpc.getDeleteRecordsMethod(),

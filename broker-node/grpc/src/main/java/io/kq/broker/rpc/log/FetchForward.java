@@ -61,14 +61,19 @@ final class FetchForward {
      * @throws RejectedException NOT_LEADER if this node does not know where that is
      */
     static FetchForward open(
-            LogRooms rooms, CallOrigin origin, FetchStream stream, RemoteLeader leader) {
-        Channel channel = rooms.channels().toNode(leader.nodeId()).orElseThrow(leader::notLeader);
+            LogServiceContext serviceContext,
+            CallOrigin origin,
+            FetchStream stream,
+            RemoteLeader leader) {
+        Channel channel =
+                serviceContext.channels().toNode(leader.nodeId()).orElseThrow(leader::notLeader);
         FetchForward forward =
                 new FetchForward(
                         channel.newCall(LogMethods.FETCH_CLIENT, CallOptions.DEFAULT),
                         stream,
                         leader);
-        forward.call.start(forward.new Answers(), origin.forwardedBy(rooms.config().nodeId()));
+        forward.call.start(
+                forward.new Answers(), origin.forwardedBy(serviceContext.config().nodeId()));
         forward.call.request(1);
         forward.grant(WINDOW_BYTES);
         return forward;

@@ -35,7 +35,7 @@ final class FetchOnceCall {
 
     private static final int WAIT_MILLIS_MAX = 300_000;
 
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final CallOrigin origin;
     private final int bytesMax;
 
@@ -52,11 +52,11 @@ final class FetchOnceCall {
     /** What one other node is asked. */
     private record Elsewhere(RemoteLeader leader, List<FetchTarget> targets) {}
 
-    private FetchOnceCall(LogRooms rooms, CallOrigin origin, int bytesAsked) {
-        this.rooms = rooms;
+    private FetchOnceCall(LogServiceContext serviceContext, CallOrigin origin, int bytesAsked) {
+        this.serviceContext = serviceContext;
         this.origin = origin;
         this.bytesMax = bounded(bytesAsked, BYTES_DEFAULT, BYTES_MAX);
-        this.here = rooms.operations().poll(origin.context());
+        this.here = serviceContext.operations().poll(origin.context());
     }
 
     private static int bounded(int unsigned, int whenZero, int max) {
@@ -65,8 +65,8 @@ final class FetchOnceCall {
 
     /** Cancelling the answer ends all waits. */
     static CompletableFuture<FetchOnceResponse> start(
-            LogRooms rooms, CallOrigin origin, FetchOnceRequest request) {
-        FetchOnceCall call = new FetchOnceCall(rooms, origin, request.getMaxBytes());
+            LogServiceContext serviceContext, CallOrigin origin, FetchOnceRequest request) {
+        FetchOnceCall call = new FetchOnceCall(serviceContext, origin, request.getMaxBytes());
         request.getSubscriptionsList().forEach(call::add);
         call.run(bounded(request.getMaxWaitMs(), 0, WAIT_MILLIS_MAX));
         return call.answer;
@@ -91,7 +91,7 @@ final class FetchOnceCall {
         if (route == null) {
             return;
         }
-        RemoteLeader leader = rooms.forwardRead(origin, route);
+        RemoteLeader leader = serviceContext.forwardRead(origin, route);
         elsewhere
                 .computeIfAbsent(leader.nodeId(), node -> new Elsewhere(leader, new ArrayList<>()))
                 .targets()
@@ -129,7 +129,7 @@ final class FetchOnceCall {
         }
         CompletableFuture<FetchOnceResponse> asked =
                 LeaderCalls.ask(
-                        rooms,
+                        serviceContext,
                         origin,
                         node.leader(),
                         LogServiceGrpc.getFetchOnceMethod(),
@@ -188,8 +188,8 @@ final class FetchOnceCall {
 
     private FetchData data(PartitionRead read) {
         long records = read.nextOffset() - read.target().offset();
-        rooms.traffic().all().fetched(records, read.sizeBytes());
-        rooms.traffic().topic(read.target().topic()).fetched(records, read.sizeBytes());
+        serviceContext.traffic().all().fetched(records, read.sizeBytes());
+        serviceContext.traffic().topic(read.target().topic()).fetched(records, read.sizeBytes());
         FetchData.Builder data =
                 FetchTargets.dataOf(read.target()).setNextOffset(read.nextOffset());
         RejectedException failure = read.failure();

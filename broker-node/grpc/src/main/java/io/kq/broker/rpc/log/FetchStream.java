@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class FetchStream extends ServerCall.Listener<FetchRequest> implements FetchSink {
 
     private final ServerCall<FetchRequest, OutgoingFrame<FetchData>> call;
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final CallOrigin origin;
     private final InflightBudget.Share share;
     private final LargeBatches largeBatches;
@@ -58,15 +58,15 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     FetchStream(
             ServerCall<FetchRequest, OutgoingFrame<FetchData>> call,
-            LogRooms rooms,
+            LogServiceContext serviceContext,
             CallOrigin origin,
             InflightBudget.Share share) {
         this.call = call;
-        this.rooms = rooms;
+        this.serviceContext = serviceContext;
         this.origin = origin;
         this.share = share;
         this.largeBatches = new LargeBatches(share);
-        this.session = rooms.operations().openStream(origin.context(), this);
+        this.session = serviceContext.operations().openStream(origin.context(), this);
     }
 
     void start() {
@@ -169,7 +169,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
         forwards.values().forEach(FetchForward::cancel);
         forwards.clear();
         share.close();
-        rooms.readers().give();
+        serviceContext.readers().give();
     }
 
     @Override
@@ -185,7 +185,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
     @Override
     public void flush() {
         if (bytes > 0) {
-            rooms.traffic().all().fetched(records, bytes);
+            serviceContext.traffic().all().fetched(records, bytes);
             records = 0;
             bytes = 0;
         }
@@ -216,7 +216,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
     private void count(FetchTarget target, long recordCount, long sizeBytes) {
         records += recordCount;
         bytes += sizeBytes;
-        rooms.traffic().topic(target.topic()).fetched(recordCount, sizeBytes);
+        serviceContext.traffic().topic(target.topic()).fetched(recordCount, sizeBytes);
     }
 
     private static FetchData.Builder data(FetchTarget target, long nextOffset, Watermarks marks) {
@@ -253,7 +253,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     @Override
     public CreditedSource remote(FetchTarget target, RemoteLeader route, Runnable wake) {
-        RemoteLeader leader = rooms.forwardRead(origin, route);
+        RemoteLeader leader = serviceContext.forwardRead(origin, route);
         FetchForward forward = forwards.get(leader.nodeId());
         if (forward != null && forward.hasEnded()) {
             forwards.remove(leader.nodeId());
@@ -276,7 +276,7 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
         boolean opened = false;
         Context previous = context.attach();
         try {
-            FetchForward forward = FetchForward.open(rooms, origin, this, leader);
+            FetchForward forward = FetchForward.open(serviceContext, origin, this, leader);
             opened = true;
             return forward;
         } finally {

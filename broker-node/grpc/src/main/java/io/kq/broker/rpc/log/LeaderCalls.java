@@ -28,24 +28,24 @@ final class LeaderCalls {
 
     /** Asks the leader's node. Cancelling the answer cancels the call. */
     static <Q, A> CompletableFuture<A> ask(
-            LogRooms rooms,
+            LogServiceContext serviceContext,
             CallOrigin origin,
             RemoteLeader leader,
             MethodDescriptor<Q, A> method,
             Q request) {
-        return ask(rooms, origin, leader, method, request, Duration.ZERO);
+        return ask(serviceContext, origin, leader, method, request, Duration.ZERO);
     }
 
     /** The same for a request that tells the leader to wait for up to {@code wait}. */
     static <Q, A> CompletableFuture<A> ask(
-            LogRooms rooms,
+            LogServiceContext serviceContext,
             CallOrigin origin,
             RemoteLeader leader,
             MethodDescriptor<Q, A> method,
             Q request,
             Duration wait) {
         CompletableFuture<A> answer = new CompletableFuture<>();
-        Channel channel = rooms.channels().toNode(leader.nodeId()).orElse(null);
+        Channel channel = serviceContext.channels().toNode(leader.nodeId()).orElse(null);
         if (channel == null) {
             answer.completeExceptionally(leader.notLeader());
             return answer;
@@ -54,7 +54,7 @@ final class LeaderCalls {
                 ClientInterceptors.intercept(
                         channel,
                         MetadataUtils.newAttachHeadersInterceptor(
-                                origin.forwardedBy(rooms.config().nodeId())));
+                                origin.forwardedBy(serviceContext.config().nodeId())));
         ClientCall<Q, A> call =
                 marked.newCall(
                         method, CallOptions.DEFAULT.withDeadlineAfter(RESPONSE_MAX.plus(wait)));

@@ -27,7 +27,7 @@ final class ListOffsetsCall {
 
     private static final long NONE = -1;
 
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final CallOrigin origin;
     private final List<CompletableFuture<OffsetAnswer>> answers = new ArrayList<>();
     private final Map<Integer, Elsewhere> elsewhere = new TreeMap<>();
@@ -40,15 +40,15 @@ final class ListOffsetsCall {
             ListOffsetsRequest.Builder request,
             List<CompletableFuture<OffsetAnswer>> waiting) {}
 
-    private ListOffsetsCall(LogRooms rooms, CallOrigin origin) {
-        this.rooms = rooms;
+    private ListOffsetsCall(LogServiceContext serviceContext, CallOrigin origin) {
+        this.serviceContext = serviceContext;
         this.origin = origin;
-        this.lookups = rooms.operations().offsets(origin.context());
+        this.lookups = serviceContext.operations().offsets(origin.context());
     }
 
     static CompletableFuture<ListOffsetsResponse> start(
-            LogRooms rooms, CallOrigin origin, ListOffsetsRequest request) {
-        ListOffsetsCall call = new ListOffsetsCall(rooms, origin);
+            LogServiceContext serviceContext, CallOrigin origin, ListOffsetsRequest request) {
+        ListOffsetsCall call = new ListOffsetsCall(serviceContext, origin);
         for (OffsetQuery query : request.getQueriesList()) {
             call.answers.add(call.answer(query).exceptionally(failure -> failed(query, failure)));
         }
@@ -116,7 +116,7 @@ final class ListOffsetsCall {
     }
 
     private CompletableFuture<OffsetAnswer> forward(OffsetQuery query, RemoteLeader route) {
-        RemoteLeader leader = rooms.forwardRead(origin, route);
+        RemoteLeader leader = serviceContext.forwardRead(origin, route);
         CompletableFuture<OffsetAnswer> waiting = new CompletableFuture<>();
         Elsewhere node =
                 elsewhere.computeIfAbsent(
@@ -134,7 +134,7 @@ final class ListOffsetsCall {
     private void ask(Elsewhere node) {
         CompletableFuture<?> unused =
                 LeaderCalls.ask(
-                                rooms,
+                                serviceContext,
                                 origin,
                                 node.leader(),
                                 LogServiceGrpc.getListOffsetsMethod(),

@@ -33,7 +33,7 @@ public final class LogService implements BindableService {
     /** Bytes that may wait in the transport before a call counts as not ready. */
     private static final int READY_BYTES = 1 << 20;
 
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final ServerServiceDefinition definition;
 
     /**
@@ -41,8 +41,8 @@ public final class LogService implements BindableService {
      */
     public LogService(
             LogOperations operations, NodeChannels channels, LogServiceConfig config, Clock clock) {
-        this.rooms =
-                new LogRooms(
+        this.serviceContext =
+                new LogServiceContext(
                         operations,
                         channels,
                         new InflightBudget(
@@ -51,7 +51,7 @@ public final class LogService implements BindableService {
                         new PendingRequests(clock),
                         config,
                         clock);
-        UnaryMethods unary = new UnaryMethods(rooms);
+        UnaryMethods unary = new UnaryMethods(serviceContext);
         this.definition =
                 LogMethods.service(
                         () -> ServerInterceptors.intercept(unary, CallOrigin.interceptor()),
@@ -67,22 +67,22 @@ public final class LogService implements BindableService {
 
     /** Bytes of batches that were received and are not answered yet. */
     public long inflightBytes() {
-        return rooms.budget().usedBytes();
+        return serviceContext.budget().usedBytes();
     }
 
     /** The batch of a Produce stream that has waited longest for its outcome. */
     public Optional<WorkAge> oldestBatch() {
-        return rooms.batches().oldest();
+        return serviceContext.batches().oldest();
     }
 
     /** Bounds the bytes in flight from now on. */
     public void boundInflight(long bytesMax) {
-        rooms.budget().bound(bytesMax, LogServiceConfig.shareOfConnection(bytesMax));
+        serviceContext.budget().bound(bytesMax, LogServiceConfig.shareOfConnection(bytesMax));
     }
 
     /** What went through it since the start. */
     public LogTraffic traffic() {
-        return rooms.traffic();
+        return serviceContext.traffic();
     }
 
     private ServerCall.Listener<ProduceFrame> startProduce(
@@ -90,23 +90,31 @@ public final class LogService implements BindableService {
         call.setOnReadyThreshold(READY_BYTES);
         CallOrigin origin = CallOrigin.of(call, headers);
         ProduceStream stream =
-                new ProduceStream(call, rooms, origin, rooms.budget().open(origin.connection()));
+                new ProduceStream(
+                        call,
+                        serviceContext,
+                        origin,
+                        serviceContext.budget().open(origin.connection()));
         stream.start();
         return stream;
     }
 
     private ServerCall.Listener<FetchRequest> startFetch(
             ServerCall<FetchRequest, OutgoingFrame<FetchData>> call, Metadata headers) {
-        call.setOnReadyThreshold(rooms.readers().take());
+        call.setOnReadyThreshold(serviceContext.readers().take());
         CallOrigin origin = CallOrigin.of(call, headers);
         FetchStream stream =
-                new FetchStream(call, rooms, origin, rooms.budget().open(origin.connection()));
+                new FetchStream(
+                        call,
+                        serviceContext,
+                        origin,
+                        serviceContext.budget().open(origin.connection()));
         stream.start();
         return stream;
     }
 
     /** The open fetch streams. */
     public Usage fetchStreamUsage() {
-        return rooms.readers().usage();
+        return serviceContext.readers().usage();
     }
 }

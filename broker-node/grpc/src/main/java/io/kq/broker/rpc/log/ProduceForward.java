@@ -60,12 +60,14 @@ final class ProduceForward {
      *
      * @throws RejectedException NOT_LEADER if this node does not know where that is
      */
-    static ProduceForward open(LogRooms rooms, CallOrigin origin, RemoteLeader leader) {
-        Channel channel = rooms.channels().toNode(leader.nodeId()).orElseThrow(leader::notLeader);
+    static ProduceForward open(
+            LogServiceContext serviceContext, CallOrigin origin, RemoteLeader leader) {
+        Channel channel =
+                serviceContext.channels().toNode(leader.nodeId()).orElseThrow(leader::notLeader);
         ProduceForward forward =
                 new ProduceForward(
                         channel.newCall(LogMethods.PRODUCE_CLIENT, CallOptions.DEFAULT), leader);
-        Metadata headers = origin.forwardedBy(rooms.config().nodeId());
+        Metadata headers = origin.forwardedBy(serviceContext.config().nodeId());
         forward.call.start(forward.new Answers(), headers);
         forward.call.request(1);
         return forward;

@@ -18,22 +18,22 @@ final class ProduceOnceCall implements PendingBatch.Completions {
 
     private final CompletableFuture<ProduceOnceResponse> answer = new CompletableFuture<>();
     private final List<PendingBatch> batches = new ArrayList<>();
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final AtomicInteger missing;
 
-    private ProduceOnceCall(LogRooms rooms, int batchCount) {
-        this.rooms = rooms;
+    private ProduceOnceCall(LogServiceContext serviceContext, int batchCount) {
+        this.serviceContext = serviceContext;
         this.missing = new AtomicInteger(batchCount);
     }
 
     /** On the call's event loop. */
     static CompletableFuture<ProduceOnceResponse> start(
-            LogRooms rooms,
+            LogServiceContext serviceContext,
             CallOrigin origin,
             InflightBudget.Share share,
             ProduceOnceRequest request) {
-        ProduceOnceCall call = new ProduceOnceCall(rooms, request.getBatchesCount());
-        BatchIntake intake = new BatchIntake(rooms, origin);
+        ProduceOnceCall call = new ProduceOnceCall(serviceContext, request.getBatchesCount());
+        BatchIntake intake = new BatchIntake(serviceContext, origin);
         intake.begin();
         try {
             call.take(request, intake, share);
@@ -74,9 +74,9 @@ final class ProduceOnceCall implements PendingBatch.Completions {
 
     private void finish() {
         ProduceOnceResponse.Builder response = ProduceOnceResponse.newBuilder();
-        long nowNanos = rooms.clock().nanoTime();
+        long nowNanos = serviceContext.clock().nanoTime();
         for (PendingBatch batch : batches) {
-            batch.countIn(rooms.traffic(), nowNanos);
+            batch.countIn(serviceContext.traffic(), nowNanos);
             ProduceResult result = batch.result();
             if (result != null) {
                 response.addResults(result);

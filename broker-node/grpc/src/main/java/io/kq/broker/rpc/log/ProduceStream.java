@@ -36,7 +36,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
     private static final int RESULTS_PER_RESPONSE_MAX = 2_000;
 
     private final ServerCall<ProduceFrame, ProduceResponse> call;
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
     private final InflightBudget.Share share;
     private final BatchIntake intake;
 
@@ -65,14 +65,14 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
 
     ProduceStream(
             ServerCall<ProduceFrame, ProduceResponse> call,
-            LogRooms rooms,
+            LogServiceContext serviceContext,
             CallOrigin origin,
             InflightBudget.Share share) {
         this.call = call;
-        this.rooms = rooms;
+        this.serviceContext = serviceContext;
         this.share = share;
-        this.intake = new BatchIntake(rooms, origin);
-        this.waiting = rooms.batches().open();
+        this.intake = new BatchIntake(serviceContext, origin);
+        this.waiting = serviceContext.batches().open();
     }
 
     /** Takes the first request. */
@@ -201,7 +201,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
             end(Status.OK);
         } else if (paused.get() && share.hasRoom() && paused.compareAndSet(true, false)) {
             // Not from here: this may be another call's turn, and the next request may be at hand.
-            rooms.operations().timers().submit(this::resume);
+            serviceContext.operations().timers().submit(this::resume);
         }
     }
 
@@ -213,7 +213,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
 
     private void sendResponse() {
         ProduceResponse.Builder response = ProduceResponse.newBuilder();
-        long nowNanos = rooms.clock().nanoTime();
+        long nowNanos = serviceContext.clock().nanoTime();
         while (response.getResultsCount() < RESULTS_PER_RESPONSE_MAX) {
             PendingBatch batch = completed.poll();
             if (batch == null) {
@@ -237,7 +237,7 @@ final class ProduceStream extends ServerCall.Listener<ProduceFrame>
     private void answer(PendingBatch batch, ProduceResponse.Builder response, long nowNanos) {
         share.give(batch.chargedBytes());
         unanswered.decrementAndGet();
-        batch.countIn(rooms.traffic(), nowNanos);
+        batch.countIn(serviceContext.traffic(), nowNanos);
         ProduceResult result = batch.result();
         if (result != null) {
             response.addResults(result);

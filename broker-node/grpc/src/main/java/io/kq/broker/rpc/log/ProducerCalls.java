@@ -12,7 +12,7 @@ import io.kq.v1.WriteAbortMarkerResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** WriteAbortMarker, which goes to the leader of its partition. */
-record ProducerCalls(LogRooms rooms, CallOrigin origin) {
+record ProducerCalls(LogServiceContext serviceContext, CallOrigin origin) {
 
     CompletableFuture<WriteAbortMarkerResponse> abort(WriteAbortMarkerRequest request) {
         TransactionMarker marker =
@@ -21,7 +21,8 @@ record ProducerCalls(LogRooms rooms, CallOrigin origin) {
                         epoch(request.getProducerEpoch()),
                         false,
                         request.getCoordinatorEpoch());
-        return rooms.operations()
+        return serviceContext
+                .operations()
                 .markers()
                 .abort(
                         origin.context(),
@@ -52,9 +53,9 @@ record ProducerCalls(LogRooms rooms, CallOrigin origin) {
 
     private <Q, A> CompletableFuture<A> forward(
             RemoteLeader leader, MethodDescriptor<Q, A> method, Q request) {
-        if (!rooms.mayForward(origin)) {
+        if (!serviceContext.mayForward(origin)) {
             throw leader.notLeader();
         }
-        return LeaderCalls.ask(rooms, origin, leader, method, request);
+        return LeaderCalls.ask(serviceContext, origin, leader, method, request);
     }
 }

@@ -28,22 +28,24 @@ import java.util.function.BiFunction;
 /** The methods of the log service that have one request and one answer. */
 final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
 
-    private final LogRooms rooms;
+    private final LogServiceContext serviceContext;
 
-    UnaryMethods(LogRooms rooms) {
-        this.rooms = rooms;
+    UnaryMethods(LogServiceContext serviceContext) {
+        this.serviceContext = serviceContext;
     }
 
     @Override
     public void produceOnce(
             ProduceOnceRequest request, StreamObserver<ProduceOnceResponse> observer) {
-        respond((origin, share) -> ProduceOnceCall.start(rooms, origin, share, request), observer);
+        respond(
+                (origin, share) -> ProduceOnceCall.start(serviceContext, origin, share, request),
+                observer);
     }
 
     @Override
     public void fetchOnce(FetchOnceRequest request, StreamObserver<FetchOnceResponse> observer) {
         LogOperations.requireFewPartitions(request.getSubscriptionsCount());
-        respond((origin, share) -> FetchOnceCall.start(rooms, origin, request), observer);
+        respond((origin, share) -> FetchOnceCall.start(serviceContext, origin, request), observer);
     }
 
     @Override
@@ -54,14 +56,18 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
                         request.getQueriesList().stream()
                                 .filter(query -> query.hasTimestampMs() || query.hasMaxTimestamp())
                                 .count());
-        respond((origin, share) -> ListOffsetsCall.start(rooms, origin, request), observer);
+        respond(
+                (origin, share) -> ListOffsetsCall.start(serviceContext, origin, request),
+                observer);
     }
 
     @Override
     public void deleteRecords(
             DeleteRecordsRequest request, StreamObserver<DeleteRecordsResponse> observer) {
 
-        respond((origin, share) -> DeleteRecordsCall.start(rooms, origin, request), observer);
+        respond(
+                (origin, share) -> DeleteRecordsCall.start(serviceContext, origin, request),
+                observer);
     }
 
     @Override
@@ -69,7 +75,8 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
             InitProducerRequest request, StreamObserver<InitProducerResponse> observer) {
         respond(
                 (origin, share) ->
-                        rooms.operations()
+                        serviceContext
+                                .operations()
                                 .producers()
                                 .newId(origin.context())
                                 .thenApply(UnaryMethods::producer),
@@ -79,7 +86,9 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
     @Override
     public void writeAbortMarker(
             WriteAbortMarkerRequest request, StreamObserver<WriteAbortMarkerResponse> observer) {
-        respond((origin, share) -> new ProducerCalls(rooms, origin).abort(request), observer);
+        respond(
+                (origin, share) -> new ProducerCalls(serviceContext, origin).abort(request),
+                observer);
     }
 
     private static InitProducerResponse producer(long id) {
@@ -94,7 +103,7 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
             BiFunction<CallOrigin, InflightBudget.Share, CompletableFuture<A>> start,
             StreamObserver<A> observer) {
         CallOrigin origin = CallOrigin.current();
-        InflightBudget.Share share = rooms.budget().open(origin.connection());
+        InflightBudget.Share share = serviceContext.budget().open(origin.connection());
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         CompletableFuture<A> answer;
         try {

@@ -8,7 +8,7 @@ import io.kq.broker.doubles.Batches;
 import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.doubles.KeptMemories;
 import io.kq.broker.doubles.NoOtherNodes;
-import io.kq.broker.partition.Outside;
+import io.kq.broker.partition.PartitionDependencies;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.core.leader.LagBounds;
@@ -81,7 +81,7 @@ class LyingLeaderIT {
                         Clock.system(),
                         (where, cause) -> faults.add(where + ": " + cause),
                         TopicSettings.BUILT_IN,
-                        new Outside(
+                        new PartitionDependencies(
                                 streams,
                                 new NoOtherNodes(),
                                 new LeaderCore(new LagBounds(1L << 40, 1L << 40)),

@@ -7,14 +7,14 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import org.junit.jupiter.api.Test;
 
-class LookPaceTest {
+class DecompressionLimiterTest {
 
     private static final long NOW = 1_700_000_000_000L;
 
-    private final LookPace pace = new LookPace();
+    private final DecompressionLimiter limiter = new DecompressionLimiter();
 
     private void assertOverloaded(long nowMillis) {
-        assertThatThrownBy(() -> pace.require(nowMillis))
+        assertThatThrownBy(() -> limiter.require(nowMillis))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         refusal -> assertThat(refusal.code()).isEqualTo(ErrorCode.OVERLOADED));
@@ -22,16 +22,16 @@ class LookPaceTest {
 
     @Test
     void timePaysForWhatWasUnpacked() {
-        pace.require(NOW);
-        pace.took(64 << 20, NOW);
+        limiter.require(NOW);
+        limiter.took(64 << 20, NOW);
         assertOverloaded(NOW + 1_000);
-        pace.require(NOW + 2_001);
+        limiter.require(NOW + 2_001);
     }
 
     @Test
     void aClockThatIsSetBackOnlyStopsIt() {
-        pace.took(64 << 20, NOW);
+        limiter.took(64 << 20, NOW);
         assertOverloaded(NOW - 100_000);
-        pace.require(NOW - 100_000 + 2_001);
+        limiter.require(NOW - 100_000 + 2_001);
     }
 }

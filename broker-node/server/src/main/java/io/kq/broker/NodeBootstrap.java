@@ -42,11 +42,12 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 
 /**
- * The first half of a start: ports, disk, and who this node is. Ports come first, because a taken
- * one must be found before anything is written, and because other nodes ask who is here.
+ * The first half of a node's start: it binds the ports, opens the data directories, and joins or
+ * bootstraps a cluster. The ports come first, because a port that is in use must be found before
+ * anything is written, and because other nodes ask for this node's identity during bootstrap.
  *
- * @param directories who this node is by its disks
- * @param node the same, over its changes
+ * @param directories the identity that the data directories had at the start
+ * @param node the current identity, which follows changes of the voters
  * @param control runs cluster bootstrap, then the timers of requests
  * @param incarnationId names this run of the process
  * @param raftListener where the Raft port will be opened
@@ -55,7 +56,7 @@ import java.util.concurrent.ExecutorService;
  * @param stores where each part of the node registers its bounded stores
  * @param work where each part registers its unfinished work
  */
-record NodeBirth(
+record NodeBootstrap(
         EventLoops sockets,
         EventLoop control,
         Scans scans,
@@ -78,9 +79,9 @@ record NodeBirth(
     /**
      * Blocks until this node has a cluster: for ever, if the other voters never come.
      *
-     * @throws StartRefusedException a person has to do something
+     * @throws StartRefusedException the operator must correct the settings or the disks
      */
-    static NodeBirth run(
+    static NodeBootstrap run(
             NodeConfig config,
             Set<Feature> features,
             NodeEnvironment environment,
@@ -137,7 +138,7 @@ record NodeBirth(
         NodeIdentity node = new NodeIdentity(file, settled.identity());
         birth.answerFrom(node);
         StaleEndpoints stale = recordMove(config, environment, server, sockets, node);
-        return new NodeBirth(
+        return new NodeBootstrap(
                 sockets,
                 control,
                 startScans(stop),
@@ -226,7 +227,7 @@ record NodeBirth(
                         config.quorum().peers()));
     }
 
-    /** What the disk says counts, once it says anything. */
+    /** Once the disk belongs to a cluster, its identity overrides the settings. */
     private static boolean mayVote(NodeConfig config, DirectoryIdentity onDisk) {
         return onDisk.hasCluster()
                 ? onDisk.isVoter() || onDisk.isJoining()

@@ -17,7 +17,7 @@ import io.kq.runtime.ThreadSource;
  * @param tiers for the replicas of tiered topics
  * @param threads creates the registry's event loop and file threads
  */
-public record Outside(
+public record PartitionDependencies(
         LeaderLinks leaders,
         IsrProposals controller,
         LeaderCore core,
@@ -27,7 +27,7 @@ public record Outside(
         ThreadSource threads) {
 
     /** Without a saved position. */
-    public Outside(
+    public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
             LeaderCore core,
@@ -38,7 +38,7 @@ public record Outside(
     }
 
     /** On real threads. */
-    public Outside(
+    public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
             LeaderCore core,
@@ -48,7 +48,7 @@ public record Outside(
     }
 
     /** Without tiered storage. */
-    public Outside(
+    public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
             LeaderCore core,

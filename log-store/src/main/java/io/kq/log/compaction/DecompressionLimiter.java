@@ -7,15 +7,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds how much a node unpacks on threads that serve others: 64 MiB take a quarter of a second,
- * and cost their sender a few KiB. Any thread; time is passed in.
+ * Limits the rate at which a node decompresses large batches on its event loops. A batch of a few
+ * KiB can expand to 64 MiB, which blocks a loop for a quarter of a second. Thread-safe; time is
+ * passed in.
  */
-public final class LookPace {
+public final class DecompressionLimiter {
 
-    /** Unpacked, of one batch: what no larger is costs nothing here. */
+    /** A batch that decompresses to at most this size is not limited. */
     static final int FREE_BYTES = 1 << 20;
 
-    /** A tenth of one thread's time, about. */
+    /** About a tenth of one thread's time. */
     private static final int BYTES_PER_SECOND = 32 << 20;
 
     /** Keeps a jump of the wall clock from overflowing. */
@@ -30,7 +31,7 @@ public final class LookPace {
     private long asOfMillis;
 
     /**
-     * Does nothing if what was taken before is paid by time.
+     * Rejects a batch while earlier ones exceed the rate.
      *
      * @throws RejectedException OVERLOADED
      */

@@ -12,8 +12,8 @@ import io.kq.broker.rpc.ReaderSlots;
 import io.kq.runtime.Clock;
 import io.kq.runtime.work.PendingRequests;
 
-/** What all calls of the log service stand on. */
-record LogRooms(
+/** The dependencies that all calls of the log service share. */
+record LogServiceContext(
         LogOperations operations,
         NodeChannels channels,
         InflightBudget budget,
@@ -26,7 +26,7 @@ record LogRooms(
         return operations.traffic();
     }
 
-    /** Whether a call's requests may be passed on to the leader's node. */
+    /** Whether a call's requests may be forwarded to the leader's node. */
     boolean mayForward(CallOrigin origin) {
         return config.forwardEnabled() && origin.mayBeForwarded();
     }
