@@ -240,12 +240,35 @@ enum Mutation {
             "return new AwaitMarkers(status); } if (status.state() == ONGOING) { return",
             "} if (status.state() == ONGOING) { return",
             "TransactionCoordinatorTest#theNextTransactionWaitsForTheMarkersButNotForever",
-            "a decided transaction would change");
+            "a decided transaction would change"),
+
+    // SharePartition and StateWriter
+    SHARE_EFFECTS_UNDER_THE_LOCK(
+            Sources.BROKER,
+            "SharePartition",
+            "rejection = e; } effects = effects();",
+            "rejection = e; } effects = effects(); apply(effects, true);",
+            "ParkedRecordsTest#aReadThatOutlastsItsOwnerWritesNoState",
+            "the caller must not hold the lock"),
+    SHARE_READ_IS_NOT_EXCLUSIVE(
+            Sources.BROKER,
+            "SharePartition",
+            "reading |= offset >= 0;",
+            "",
+            "ParkedRecordsTest#aReadThatOutlastsItsOwnerWritesNoState",
+            "a read ends that has not begun"),
+    ENDED_OWNER_STORES_A_LATER_REVISION(
+            Sources.BROKER,
+            "SharePartition",
+            "finalRevision != null ? finalRevision.number() : queue.revision()",
+            "queue.revision()",
+            "ParkedRecordsTest#aReadThatOutlastsItsOwnerWritesNoState",
+            "wanted revision <= written revision");
 
     final Sources sources;
     final String className;
 
-    /** Occurs once in the file. A space matches any whitespace. */
+    /** Occurs once in the file. White space is ignored. */
     final String original;
 
     final String replacement;
