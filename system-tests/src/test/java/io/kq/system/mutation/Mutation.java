@@ -13,8 +13,8 @@ enum Mutation {
     ACKNOWLEDGE_BEFORE_REPLICATION(
             Sources.BROKER,
             "LeaderCore",
-            "List.of(new AnswerLeaderAcks(",
-            "List.of(new AnswerCommitted(",
+            "List.of(new AnswerLeaderAcks(next.ownEndOffset()))",
+            "List.of(new AnswerCommitted(next.ownEndOffset()))",
             "PartitionLeaderTest",
             "acks=all end <= high watermark"),
     STEP_WITHOUT_THE_LOCK(
