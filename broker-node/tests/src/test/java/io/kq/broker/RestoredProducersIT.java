@@ -13,6 +13,7 @@ import io.kq.client.KqTransactionalProducer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.TransactionConfig;
 import io.kq.client.admin.TopicRestore;
+import io.kq.runtime.Clock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +103,22 @@ class RestoredProducersIT {
             expected.addAll(producers.write(topic, 2));
             assertThat(read(topic)).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void aReplayWithTheOriginalTimestampIsStored() throws Exception {
+        create("replayed");
+        byte[] value = "same".getBytes(UTF_8);
+        long timestamp = Clock.system().epochMillis();
+        try (var producer = cluster.producer(Map.of())) {
+            producer.send(new ProducerRecord<>("replayed", 0, timestamp, null, value)).get();
+            admin.deleteTopic("replayed").join();
+            admin.deletedTopics().restore(TopicRestore.of("replayed").as("replayed-b")).join();
+
+            producer.send(new ProducerRecord<>("replayed-b", 0, timestamp, null, value)).get();
+        }
+
+        assertThat(read("replayed-b")).containsExactly("same", "same");
     }
 
     private ClientConfig client() {

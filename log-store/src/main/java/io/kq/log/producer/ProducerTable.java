@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A restored topic starts with <em>inherited</em> batches, after which a client may continue its
  * sequence, skip ahead or start at 0. Until its first batch here, such a producer counts as
- * unknown, except that it may retry an inherited batch.
+ * unknown. No batch is a duplicate of an inherited one: a replay has the same bytes as a retry.
  */
 public final class ProducerTable {
     /** Marks an OUT_OF_ORDER_SEQUENCE error for a producer of which the log has no batch. */
@@ -191,7 +191,7 @@ public final class ProducerTable {
                             + known.epoch());
         }
         if (inherited) {
-            return findOriginal(header, known).or(() -> judgeFirst(header, continuing));
+            return judgeFirst(header, continuing);
         }
         if (header.producerEpoch() > known.epoch()) {
             requireFirst(header, header.baseSequence() == 0, "sequence 0 for a new epoch");
@@ -225,12 +225,11 @@ public final class ProducerTable {
         if (header.baseSequence() == expected) {
             return Optional.empty();
         }
-        Optional<SequencedBatch> original = findOriginal(header, known);
-        if (original.isPresent()) {
-            return original;
-        }
         for (SequencedBatch batch : known.lastBatches()) {
             if (batch.baseOffset() >= inheritedEndOffset && batch.hasSequencesOf(header)) {
+                if (batch.mayHaveRecordsOf(header)) {
+                    return Optional.of(batch);
+                }
                 throw outOfOrder(header, expected + " or the same records as before")
                         .with(SAME_SEQUENCES_AT, Long.toString(batch.baseOffset()));
             }
@@ -241,27 +240,12 @@ public final class ProducerTable {
     /** Whether the batch repeats one that the log has. */
     public boolean hasBatch(RecordBatchHeader header) {
         ProducerState known = header.isIdempotent() ? producers.get(header.producerId()) : null;
-        return known != null && findOriginal(header, known).isPresent();
-    }
-
-    private Optional<SequencedBatch> findOriginal(RecordBatchHeader header, ProducerState known) {
-        return known.lastBatches().stream()
-                .filter(batch -> header.producerEpoch() == known.epoch())
-                .filter(batch -> batch.hasSequencesOf(header) && isRetry(header, batch))
-                .findFirst();
-    }
-
-    private boolean isRetry(RecordBatchHeader header, SequencedBatch stored) {
-        long fingerprint = Fingerprint.of(header);
-        if (stored.baseOffset() >= inheritedEndOffset) {
-            return !stored.hasFingerprint()
-                    || Fingerprint.haveSameRecords(stored.fingerprint(), fingerprint);
-        }
-        // A client that starts again at 0 may send equal records, so the time must match too.
-        // And the restore may have aborted a transactional batch.
-        return stored.hasFingerprint()
-                && stored.fingerprint() == fingerprint
-                && !header.isTransactional();
+        return known != null
+                && header.producerEpoch() == known.epoch()
+                && known.lastBatches().stream()
+                        .filter(batch -> batch.baseOffset() >= inheritedEndOffset)
+                        .filter(batch -> batch.hasSequencesOf(header))
+                        .anyMatch(batch -> batch.mayHaveRecordsOf(header));
     }
 
     private static void requireFirst(RecordBatchHeader header, boolean holds, String expected) {

@@ -32,6 +32,11 @@ public record SequencedBatch(
         return baseSequence == header.baseSequence() && lastSequence == header.lastSequence();
     }
 
+    boolean mayHaveRecordsOf(RecordBatchHeader header) {
+        return !hasFingerprint()
+                || Fingerprint.haveSameRecords(fingerprint, Fingerprint.of(header));
+    }
+
     boolean hasFingerprint() {
         return fingerprint != Fingerprint.UNKNOWN;
     }

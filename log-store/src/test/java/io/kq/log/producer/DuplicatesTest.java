@@ -54,7 +54,6 @@ class DuplicatesTest {
     @Test
     void aRetryMatchesABatchWithTheLeadersTimestamp() {
         table.appended(StampedBatch.byLeaderAt(batch(0, 100, "mine"), 0, 3, 777).header(), 0);
-        table.inheritBefore(1);
 
         assertThat(judge(batch(0, 100, "mine"))).hasValue(0L);
     }
@@ -70,26 +69,27 @@ class DuplicatesTest {
         assertThat(judge(batch(0, 100, "mine"))).isEmpty();
     }
 
+    /** A replay has the original's timestamps, and a client may start a topic at sequence 0. */
     @Test
-    void aRetryAfterAnUndeleteIsStoredOnce() {
+    void aReplayOfInheritedBatchesIsNew() {
         table.appended(batch(0, 100, "first").header(), 0);
-        table.appended(batch(1, 100, "unacknowledged").header(), 0);
+        table.appended(batch(1, 100, "second").header(), 0);
         restart();
         table.inheritBefore(2);
 
-        assertThat(judge(batch(1, 100, "unacknowledged"))).hasValue(1L);
-
-        table.appended(batch(2, 100, "next").header(), 0);
-        assertThat(judge(batch(1, 100, "unacknowledged"))).hasValue(1L);
+        assertThat(judge(batch(0, 100, "first"))).isEmpty();
+        assertThatThrownBy(() -> judge(batch(1, 100, "second")))
+                .as("it has overtaken the first")
+                .hasMessageContaining("sequence 0 for the first batch");
     }
 
     @Test
-    void aNewWriteOfAnInheritedValueIsNoRetry() {
-        table.appended(batch(0, 100, "ping").header(), 0);
-        table.inheritBefore(1);
+    void anInheritedBatchAnswersNoRetryAfterTheProducersFirstBatchEither() {
+        table.appended(batch(2, 100, "third").header(), 0);
+        table.inheritBefore(3);
+        table.appended(StampedBatch.byLeaderAt(batch(0, 100, "first"), 3, 3, 777).header(), 0);
 
-        assertThat(judge(batch(0, 101, "ping"))).isEmpty();
-        assertThat(judge(batch(0, 100, "pong"))).isEmpty();
+        assertThatThrownBy(() -> judge(batch(2, 100, "third"))).hasMessageContaining("expected 1");
     }
 
     /** The restore may have aborted the inherited one. */
