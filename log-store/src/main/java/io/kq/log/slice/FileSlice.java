@@ -117,7 +117,13 @@ public final class FileSlice implements LogSlice {
      * the page cache, because sendfile will send them.
      */
     private void readAndCheck(boolean sendsFile) throws IOException {
-        pooled = memory.take(range.sizeBytes());
+        if (content != null) {
+            check(content.duplicate());
+            return;
+        }
+        if (pooled == null) { // A check that has failed leaves its buffer.
+            pooled = memory.take(range.sizeBytes());
+        }
         if (pooled == null) {
             check(ByteBuffer.allocate(BatchScanner.LONG_READ_BYTES).limit(0));
             return;

@@ -111,4 +111,19 @@ class VerifyInFileTest {
             assertThatThrownBy(slice::verifyInFile).hasMessage("damaged");
         }
     }
+
+    @Test
+    void aRepeatedCheckOfDamageLeavesTheMemoryToOthers() throws IOException {
+        batch[batch.length - 10] ^= 1;
+        try (FileSlice damaged = slice("damaged", false)) {
+            assertThatThrownBy(damaged::verify).hasMessage("damaged");
+            assertThatThrownBy(damaged::verify).hasMessage("damaged");
+        }
+        batch[batch.length - 10] ^= 1;
+
+        try (FileSlice intact = slice("intact", false)) {
+            intact.verify();
+            assertThat(intact.inPlace(0, batch.length)).isEqualTo(ByteBuffer.wrap(batch));
+        }
+    }
 }
