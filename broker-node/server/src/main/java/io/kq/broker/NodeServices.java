@@ -70,7 +70,7 @@ import io.kq.broker.tiering.TieredStorage;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.balancer.Balancer;
-import io.kq.metadata.decision.MirrorDecisions;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.work.PendingRequests;
@@ -347,7 +347,7 @@ record NodeServices(
                 new ControllerProducerIds(
                         node.controller(),
                         lifecycle::brokerEpoch,
-                        () -> MirrorDecisions.lowestProducerId(node.metadata().image()));
+                        () -> ProducerIdRange.lowest(node.metadata().image()));
         partitions
                 .readRouting()
                 .setRackAware(

@@ -3,6 +3,7 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.feature.NodeEnvironment;
@@ -28,14 +29,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The volumes of {@code metadata.dir} go back in time, and the data directories do not. */
 class MetadataRollbackIT {
@@ -155,6 +163,96 @@ class MetadataRollbackIT {
                 .containsSequence("young".getBytes(UTF_8));
         Files.move(stray, directory.resolve("removed"));
         eventually("no longer reported", () -> !findings().contains("stray_logs"));
+    }
+
+    /** The later uploads use the offsets that a write would get, and a restore prefers them. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void aPartitionThatIsOlderThanItsUploadsTakesNoWritesUntilTheOperatorChooses(
+            boolean tiered, boolean keepsLater) throws Exception {
+        rollBackAllVolumesBehindUploads(tiered);
+
+        try (var producer =
+                cluster.producer(
+                        Map.of("request.timeout.ms", 1_000, "delivery.timeout.ms", 1_500))) {
+            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("old", new byte[1])).get())
+                    .hasCauseInstanceOf(RetriableException.class);
+        }
+        eventually(
+                "reported",
+                () ->
+                        findings()
+                                .containsAll(
+                                        List.of("remote_storage_failing", "backup_set_aside")));
+
+        if (keepsLater) {
+            cluster.stopNode(0);
+            restore(0);
+            cluster.startNode(0);
+        } else {
+            setForAllBrokers("remote.backup.enable", "false");
+        }
+        assertThat(append("old")).isEqualTo(keepsLater ? 3 : 1);
+        eventually("no longer reported", () -> !findings().contains("remote_storage_failing"));
+    }
+
+    /** The volumes have one record of {@code old}, and the object store has three. */
+    private void rollBackAllVolumesBehindUploads(boolean tiered) throws Exception {
+        cluster =
+                KafkaCluster.start(
+                        directory,
+                        1,
+                        "remote.storage.url="
+                                + Files.createDirectories(directory.resolve("store")).toUri(),
+                        "remote.backup.enable=true",
+                        "remote.backup.interval=500ms",
+                        "remote.upload.interval=100ms");
+        try (Admin admin = cluster.admin()) {
+            Map<String, String> configs = Map.of("remote.storage.enable", Boolean.toString(tiered));
+            admin.createTopics(List.of(new NewTopic("old", 1, (short) 1).configs(configs)))
+                    .all()
+                    .get();
+        }
+        appendAndAwaitUpload();
+        Path position =
+                directory.resolve("store/positions").resolve(cluster.node(0).node().clusterId());
+        eventually("a metadata backup", () -> Files.exists(position));
+        cluster.stopNode(0);
+        Path snapshot = copy(cluster.dataDirectory(0), directory.resolve("snapshot"));
+
+        String before = Files.readString(position);
+        cluster.startNode(0);
+        appendAndAwaitUpload();
+        appendAndAwaitUpload();
+        eventually("a later metadata backup", () -> !Files.readString(position).equals(before));
+        cluster.stopNode(0);
+        replace(cluster.dataDirectory(0), snapshot);
+        cluster.startNode(0);
+    }
+
+    private void appendAndAwaitUpload() throws Exception {
+        long end = append("old") + 1;
+        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrapServers()))) {
+            eventually(
+                    "the upload",
+                    () ->
+                            admin.describeTiers("old").join().stream()
+                                    .anyMatch(tier -> tier.remoteEndOffset() == end));
+        }
+    }
+
+    private void setForAllBrokers(String key, String value) throws Exception {
+        try (Admin admin = cluster.admin()) {
+            AlterConfigOp set =
+                    new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(
+                            Map.of(
+                                    new ConfigResource(ConfigResource.Type.BROKER, ""),
+                                    List.of(set)))
+                    .all()
+                    .get();
+        }
     }
 
     private Path metadata(int nodeId) {

@@ -249,7 +249,7 @@ final class TextInspection implements InspectPrinter {
     }
 
     private static String line(Object... cells) {
-        return String.format(Locale.ROOT, "    %-10s %-21s %7s %9s %5s %-7s %-24s %-14s %s", cells)
+        return String.format(Locale.ROOT, "    %-10s %-21s %7s %9s %5s %-7s %-24s %-24s %s", cells)
                 .stripTrailing();
     }
 

@@ -180,7 +180,7 @@ final class OperationHandlers {
         public Handler<ProducerIdBlock> onAllocateProducerIds(AllocateProducerIds operation) {
             return new Handler<>(
                     RequestReplies.PRODUCER_IDS,
-                    (image, turn) -> brokers.allocateProducerIds(operation, image));
+                    (image, turn) -> brokers.allocateProducerIds(operation, image, turn));
         }
 
         /** A compare-and-set, so a retry has no second effect. */

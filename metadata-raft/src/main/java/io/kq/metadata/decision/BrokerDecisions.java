@@ -7,6 +7,7 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.PartitionRef;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerStates;
 import io.kq.metadata.placement.Demotion;
@@ -354,12 +355,12 @@ public final class BrokerDecisions {
     }
 
     public Decision<ProducerIdBlock> allocateProducerIds(
-            AllocateProducerIds operation, MetadataImage image) {
+            AllocateProducerIds operation, MetadataImage image, Turn turn) {
         BrokerImage broker = image.brokers().get(operation.brokerId());
         if (broker == null || broker.brokerEpoch() != operation.brokerEpoch()) {
             throw fencedEpoch(operation.brokerId(), operation.brokerEpoch());
         }
-        long first = image.nextProducerId();
+        long first = ProducerIdRange.next(image, turn.nowMillis());
         return Decision.of(
                 List.of(
                         new ProducerIdsAllocated(

@@ -28,8 +28,12 @@ public record Decision<R>(List<MetadataRecord> records, R reply, boolean finishe
     }
 
     public Decision<R> and(MetadataRecord record) {
+        return and(List.of(record));
+    }
+
+    public Decision<R> and(List<MetadataRecord> more) {
         List<MetadataRecord> extended = new ArrayList<>(records);
-        extended.add(record);
+        extended.addAll(more);
         return new Decision<>(extended, reply, finished);
     }
 

@@ -264,18 +264,20 @@ public final class KeptTopicDecisions {
                         false);
         TopicCreated created =
                 (TopicCreated)
-                        topics.create(creation, new ValidatedTopics(), image, turn)
+                        topics.createAlone(creation, new ValidatedTopics(), image, turn)
                                 .records()
                                 .get(0);
         UUID id = newId.orElse(created.topicId());
         int leaderEpoch = kept.leaderEpoch() + 1;
         Decision<UUID> restored =
                 Decision.of(
-                        List.of(
-                                inEpoch(created, id, leaderEpoch),
-                                new TierChanged(
-                                        new TierFact.KeptRemoved(kept.id(), Optional.of(id)))),
-                        id);
+                                List.of(
+                                        inEpoch(created, id, leaderEpoch),
+                                        new TierChanged(
+                                                new TierFact.KeptRemoved(
+                                                        kept.id(), Optional.of(id)))),
+                                id)
+                        .and(CopiedGrants.withdrawFrom(created.name(), Optional.empty(), image));
         if (image.cluster().supports(Capability.RESTORED_PRODUCERS)) {
             Map<TopicIdPartition, TierPointer> pointers =
                     image.tiers().kept().pointersOf(kept.id());

@@ -6,6 +6,7 @@ import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.MirrorsImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord;
@@ -37,24 +38,21 @@ public record MirrorDecisions(TopicDecisions topics) {
      */
     static final int EPOCH_GAP = 1_000_000;
 
-    /** The lowest producer id of a cluster that mirrors. No cluster counts this far from 0. */
-    private static final long PRODUCER_ID_FLOOR = 1L << 40;
-
-    /** The range of the random first id, which keeps the ids below those of a restored cluster. */
-    private static final long PRODUCER_ID_SPREAD = 1L << 46;
-
     public Decision<Boolean> decide(MirrorOperation operation, MetadataImage image, Turn turn) {
         Capability.MIRRORS.require(image.cluster().metadataVersion(), "Mirroring");
         List<MetadataRecord> records = new ArrayList<>();
         if (operation instanceof MirrorOperation.PutLink put) {
             checkLink(put.link(), image);
             records.add(new MirrorChanged(put.link()));
-            if (lowestProducerId(image) == 0) {
-                long first = PRODUCER_ID_FLOOR + put.link().salt() % PRODUCER_ID_SPREAD;
+            if (ProducerIdRange.lowest(image) == 0) {
+                // The source's producers may arrive before the brokers have used up their blocks.
+                long first = ProducerIdRange.next(image, turn.nowMillis());
                 records.add(new MetadataRecord.ProducerIdsAllocated(first, 0, 0));
             }
         } else if (operation instanceof MirrorOperation.CreateCopy create) {
             records.addAll(create(create, image, turn));
+        } else if (operation instanceof MirrorOperation.CopyGrant grant) {
+            records.addAll(CopiedGrants.copy(grant, image));
         } else if (operation instanceof MirrorOperation.Adopt adopt) {
             records.addAll(adopt(adopt, image, turn));
         } else if (operation instanceof MirrorOperation.Grow grow) {
@@ -67,15 +65,6 @@ public record MirrorDecisions(TopicDecisions topics) {
                     .forEach(note -> records.add(new MirrorChanged(note)));
         }
         return Decision.of(records, !records.isEmpty());
-    }
-
-    /**
-     * Returns the lowest producer id that brokers may hand out. The first mirror moves the ids to a
-     * random range, because the source's producers keep their ids if they arrive by a DNS change.
-     * If two producers shared an id, records would be dropped as duplicates.
-     */
-    public static long lowestProducerId(MetadataImage image) {
-        return image.nextProducerId() < PRODUCER_ID_FLOOR ? 0 : PRODUCER_ID_FLOOR;
     }
 
     private static boolean isNew(MirrorNote note, MirrorsImage mirrors) {
@@ -114,9 +103,16 @@ public record MirrorDecisions(TopicDecisions topics) {
             require(old.isReadOnly(), "Topic '" + old.name() + "' is no longer a read-only copy.");
             records.addAll(topics.delete(new DeleteTopic(old.name(), false), image).records());
         }
+        String name = operation.topic().name();
+        require(
+                !operation.needsAcl()
+                        || image.acls().bindings().stream()
+                                .anyMatch(acl -> AclPatterns.matchesTopic(acl, name)),
+                "Topic '" + name + "' has no ACL here yet, so everybody could use it.");
         MetadataImage without = ImageTransition.applyStrictly(image, records).after();
         for (MetadataRecord record :
-                topics.create(operation.topic(), new ValidatedTopics(), without, turn).records()) {
+                topics.createAlone(operation.topic(), new ValidatedTopics(), without, turn)
+                        .records()) {
             if (record instanceof TopicCreated created) {
                 MirroredTopic copy = copy(created.topicId(), operation.source(), 0, image, turn);
                 records.add(
@@ -128,6 +124,9 @@ public record MirrorDecisions(TopicDecisions topics) {
                                 created.internal(),
                                 created.createdAtMillis()));
                 records.add(new MirrorChanged(copy));
+                records.addAll(
+                        CopiedGrants.withdrawFrom(
+                                name, image.mirrors().link(copy.mirror()), without));
             } else {
                 records.add(record);
             }

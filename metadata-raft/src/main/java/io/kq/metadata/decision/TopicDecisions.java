@@ -49,6 +49,15 @@ public final class TopicDecisions {
      */
     public Decision<TopicCreation> create(
             CreateTopic request, ValidatedTopics validated, MetadataImage image, Turn turn) {
+        Decision<TopicCreation> decision = createAlone(request, validated, image, turn);
+        return decision.reply().created()
+                ? decision.and(CopiedGrants.withdrawFrom(request.name(), Optional.empty(), image))
+                : decision;
+    }
+
+    /** The caller must add the records of {@link CopiedGrants#withdrawFrom}. */
+    Decision<TopicCreation> createAlone(
+            CreateTopic request, ValidatedTopics validated, MetadataImage image, Turn turn) {
         boolean internal = InternalTopics.isNamed(request.name());
         CreateTopic operation =
                 internal ? InternalTopics.completed(request, defaults, image) : request;

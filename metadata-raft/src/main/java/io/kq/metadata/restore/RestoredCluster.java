@@ -6,6 +6,7 @@ import io.kq.metadata.group.KnownTopics;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.record.BalancerPolicy;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.FeatureLevel;
@@ -81,12 +82,6 @@ public final class RestoredCluster {
     /** More than any partition has elections between a backup and the loss of its cluster. */
     public static final int EPOCHS_LEFT_OUT = 1_000_000;
 
-    /** Ids are given away in order from 0: no cluster reaches what the clock says, times this. */
-    private static final long PRODUCER_IDS_PER_MILLI = 1_000;
-
-    /** A cluster that was bootstrapped with an unset clock could count up to a lower one. */
-    private static final long UNREACHABLE_PRODUCER_ID = 1L << 48;
-
     /**
      * No shard commits this many batches, whose sequence numbers are the state epochs of share
      * groups.
@@ -128,12 +123,6 @@ public final class RestoredCluster {
                 .findFirst();
     }
 
-    /** The first producer id that the cluster gave out: 0, unless it was restored from a backup. */
-    public static long firstProducerId(MetadataImage image) {
-        long first = image.cluster().createdAtMillis() * PRODUCER_IDS_PER_MILLI;
-        return first >= UNREACHABLE_PRODUCER_ID && image.nextProducerId() >= first ? first : 0;
-    }
-
     /** Whether the cluster was restored between two leader epochs of a partition. */
     public static boolean wasRestoredBetween(int earlierEpoch, int laterEpoch) {
         return (long) laterEpoch - earlierEpoch > EPOCHS_LEFT_OUT / 2;
@@ -147,7 +136,7 @@ public final class RestoredCluster {
     MetadataImage metadata() {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new ClusterCreated(clusterId, nowMillis, shardCount, 0));
-        records.add(new ProducerIdsAllocated(nowMillis * PRODUCER_IDS_PER_MILLI, 0, 0));
+        records.add(new ProducerIdsAllocated(ProducerIdRange.startOfRestore(nowMillis), 0, 0));
         addRules(records);
         for (Topic topic : topics()) {
             records.add(

@@ -15,7 +15,6 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
 import io.kq.metadata.decision.MetadataOperation.DeleteTopic;
 import io.kq.metadata.decision.MetadataOperation.DrainBroker;
-import io.kq.metadata.decision.MetadataOperation.ProducerIdBlock;
 import io.kq.metadata.decision.MetadataOperation.ResumeBroker;
 import io.kq.metadata.decision.MetadataOperation.TopicCreation;
 import io.kq.metadata.decision.Registration;
@@ -218,10 +217,13 @@ class ControllerLoopTest {
                 controller.submit(Optional.of(ids), new AllocateProducerIds(1, brokerEpoch));
         var goneAgain = controller.submit(Optional.of(delete), new DeleteTopic("t", false));
         quorum.settle();
-        assertThat(block.join()).isEqualTo(new ProducerIdBlock(0, 1_000));
+        assertThat(block.join().count()).isEqualTo(1_000);
+        assertThat(block.join().firstId())
+                .as("Kafka counts from 0")
+                .isGreaterThanOrEqualTo(1L << 40);
         assertThat(blockAgain.join()).isEqualTo(block.join());
         assertThat(goneAgain.join()).isEqualTo(gone.join());
-        assertThat(image().nextProducerId()).isEqualTo(1_000);
+        assertThat(image().nextProducerId()).isEqualTo(block.join().firstId() + 1_000);
     }
 
     @Test

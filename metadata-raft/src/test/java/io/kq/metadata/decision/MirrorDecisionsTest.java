@@ -64,7 +64,8 @@ class MirrorDecisionsTest {
                 new MirrorOperation.CreateCopy(
                         new MirrorOperation.Source("old", "", 5),
                         new CreateTopic("orders", 1, 0, List.of(), Map.of(), false, false),
-                        replaced));
+                        replaced,
+                        false));
     }
 
     private TopicImage orders() {
@@ -141,6 +142,6 @@ class MirrorDecisionsTest {
                                 MirrorLink.State.ACTIVE,
                                 0)));
 
-        assertThat(first).isBetween(1L << 40, 1L << 47).isEqualTo(image.nextProducerId());
+        assertThat(first).isBetween(1L << 40, 1L << 48).isEqualTo(image.nextProducerId());
     }
 }

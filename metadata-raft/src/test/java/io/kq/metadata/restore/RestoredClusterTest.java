@@ -8,6 +8,7 @@ import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.TierFact;
@@ -147,7 +148,7 @@ class RestoredClusterTest {
     @Test
     void tellsItsProducerIdsFromThoseOfTheLostCluster() {
         MetadataImage restored = with(FeatureLevel.METADATA_LATEST);
-        assertThat(RestoredCluster.firstProducerId(restored)).isEqualTo(restored.nextProducerId());
+        assertThat(ProducerIdRange.restoredStart(restored)).isEqualTo(restored.nextProducerId());
 
         MetadataImage born =
                 ImageRecords.restore(
@@ -156,7 +157,7 @@ class RestoredClusterTest {
                                 new MetadataRecord.ProducerIdsAllocated(1_000_000, 0, 0)),
                         1,
                         1);
-        assertThat(RestoredCluster.firstProducerId(born)).isZero();
+        assertThat(ProducerIdRange.restoredStart(born)).isZero();
     }
 
     @Test

@@ -73,7 +73,7 @@ public sealed interface MirrorCommand {
     /**
      * Deletes the mirror. Unless {@code deleteTopics} is set, no topic may be read-only.
      *
-     * @param force whether to proceed even if the source has received records since the promotion,
+     * @param force whether to proceed even if the source has received records since the last copy,
      *     or cannot be checked for them
      */
     record Delete(boolean deleteTopics, boolean force) implements MirrorCommand {

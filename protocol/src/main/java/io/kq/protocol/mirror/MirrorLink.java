@@ -2,6 +2,9 @@ package io.kq.protocol.mirror;
 
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.mirror.MirrorSelection.Part;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * A mirror's entry in the metadata. The source's address and credentials are not part of it, but in
@@ -66,5 +69,16 @@ public record MirrorLink(
 
     public MirrorLink next(State changed, MirrorSelection selected) {
         return new MirrorLink(name, sourceClusterId, salt, selected, changed, generation + 1);
+    }
+
+    /**
+     * Whether this mirror's ACLs, users and quotas are right for the copies of {@code other} too.
+     */
+    public boolean sharesAccessWith(MirrorLink other) {
+        return other.name.equals(name)
+                || (other.sourceClusterId.equals(sourceClusterId)
+                        && Collections.disjoint(
+                                other.selection.skipped(),
+                                List.of(Part.ACLS, Part.QUOTAS, Part.USERS)));
     }
 }

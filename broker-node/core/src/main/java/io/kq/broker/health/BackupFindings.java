@@ -95,6 +95,21 @@ public final class BackupFindings {
         return findings;
     }
 
+    /** {@code keys} are those of the metadata backups that the controller has set aside. */
+    public static List<Finding> setAside(List<String> keys) {
+        if (keys.isEmpty()) {
+            return List.of();
+        }
+        return List.of(
+                Finding.of(
+                        FindingKind.BACKUP_SET_ASIDE,
+                        keys.size(),
+                        "The voters have lost metadata that the backup " + keys.get(0) + " has.",
+                        "Later topics, ACLs and users are missing, and deleted ones are back.",
+                        "to recover them, restore from that object (docs/operate/restore.md)",
+                        "otherwise delete it from the object store"));
+    }
+
     public static Finding locked() {
         return Finding.of(
                 FindingKind.REMOTE_STORAGE_BLOCKED,

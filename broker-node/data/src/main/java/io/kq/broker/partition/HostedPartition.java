@@ -360,6 +360,7 @@ final class HostedPartition {
                         }
                         case FOLLOW -> {
                             unavailable = notLeader;
+                            alignment.checkStoreAsFollower();
                             followerOf(opened, roleFiles).follow(leaderToFollow);
                             yield false;
                         }
@@ -409,6 +410,7 @@ final class HostedPartition {
             alignment.end();
             current = createLeader(opened, partition.leaderEpoch(), partition.history(), isr);
             current.reads().setTier(tier);
+            current.setWriteCheck(alignment::checkMayWrite);
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
                     name,

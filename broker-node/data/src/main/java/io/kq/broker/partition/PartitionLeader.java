@@ -62,6 +62,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final GuardedLeaderCore core;
     private final Clock clock;
     private final Alarm timer;
+    private Runnable writeCheck = () -> {};
 
     /** Whether the topic has {@code flush=fsync}. Set just before the state is told. */
     private volatile boolean fsync;
@@ -196,6 +197,11 @@ public final class PartitionLeader implements PartitionRoute {
         return outcomes.size();
     }
 
+    /** {@code check} rejects a write by throwing. Set before the leader is published. */
+    void setWriteCheck(Runnable check) {
+        writeCheck = check;
+    }
+
     /** Does not throw, because the batch is written: its producer must get an unknown outcome. */
     private void checkAppended(AppendOutcome first) {
         try {
@@ -216,6 +222,7 @@ public final class PartitionLeader implements PartitionRoute {
 
     private void checkMayAppend(PendingAppend offer) {
         checkLeading();
+        writeCheck.run();
         Admission admission = Admission.of(state, offer.wanted() == Acks.ALL, offer.needsMinIsr());
         if (admission != Admission.TAKEN) {
             throw Refusals.of(admission, partition, state.isr());

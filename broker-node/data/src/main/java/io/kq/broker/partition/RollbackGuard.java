@@ -1,9 +1,9 @@
 package io.kq.broker.partition;
 
 import io.kq.broker.partition.files.SeenMetadata;
-import io.kq.broker.partition.files.SeenMetadata.Verdict;
 import io.kq.log.PartitionLog;
 import io.kq.metadata.image.BrokerImage;
+import io.kq.metadata.image.HistoryPoint.Verdict;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -51,8 +51,8 @@ final class RollbackGuard {
     private boolean admitted;
     private boolean refused;
 
-    /** The image of the last save that was started. */
-    private MetadataImage saving = MetadataImage.EMPTY;
+    /** The image of the last save that was started, unless that has failed. */
+    private volatile MetadataImage saving = MetadataImage.EMPTY;
 
     private volatile boolean saveInProgress;
 
@@ -233,11 +233,17 @@ final class RollbackGuard {
     }
 
     private synchronized void save(SeenMetadata seen) {
-        if (!sealed) {
-            disks.write(seen);
-            saved = seen;
+        try {
+            if (!sealed) {
+                disks.write(seen);
+                saved = seen;
+            }
+        } catch (RuntimeException e) {
+            saving = MetadataImage.EMPTY;
+            throw e;
+        } finally {
+            saveInProgress = false;
         }
-        saveInProgress = false;
     }
 
     private synchronized void seal(SeenMetadata last) {

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +53,18 @@ final class TierAlignment {
     private int begunIn = -1;
 
     private int alignedIn = -1;
+
+    /**
+     * The store has no later uploads than the metadata. Only a restart of the node changes that.
+     */
+    private boolean storeChecked;
+
+    private boolean checkedAsFollower;
+
+    /** What the last check of the store has found. Any thread. */
+    private volatile @Nullable LaterUploads laterUploads;
+
+    private record LaterUploads(long generation, String reason) {}
 
     /** Whether the log is being replaced. Read by any thread. */
     private volatile boolean restarting;
@@ -95,13 +108,91 @@ final class TierAlignment {
         if (begunIn == epoch || !current) {
             return;
         }
-        if (pointer.isPresent()) {
+        if (pointer.isPresent() && !storeChecked) {
+            begunIn = epoch;
+            checkStore(log, pointer.get(), epoch, files);
+        } else if (pointer.isPresent()) {
             begunIn = epoch;
             files.run(() -> check(log, pointer.get(), epoch, files));
         } else if (tier.restored().isPresent()) {
             begunIn = epoch;
             files.run(() -> finish(log, epoch, files));
         }
+    }
+
+    /**
+     * After all volumes have gone back in time, writes would get the offsets of uploaded records.
+     */
+    private void checkStore(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
+        var unused =
+                tier.links()
+                        .requireNotAhead(tier.id(), pointer)
+                        .whenComplete(
+                                (answered, failure) ->
+                                        loop.submit(
+                                                () -> {
+                                                    if (isElected(epoch)) {
+                                                        onStoreChecked(
+                                                                pointer,
+                                                                Boolean.TRUE.equals(answered),
+                                                                failure);
+                                                        files.run(
+                                                                () ->
+                                                                        check(
+                                                                                log, pointer, epoch,
+                                                                                files));
+                                                    }
+                                                }));
+    }
+
+    private void onStoreChecked(
+            TierPointer pointer, boolean answered, @Nullable Throwable failure) {
+        if (failure != null) {
+            laterUploads =
+                    new LaterUploads(
+                            pointer.generation(),
+                            String.valueOf(Causes.rejection(failure).getMessage()));
+        } else if (answered) {
+            laterUploads = null;
+        }
+        storeChecked = laterUploads == null;
+    }
+
+    /**
+     * Any thread.
+     *
+     * @throws RejectedException NOT_READY while a restore would replace new records by later
+     *     uploads
+     */
+    void checkMayWrite() {
+        LaterUploads later = laterUploads;
+        if (later != null
+                && tier.image()
+                        .get()
+                        .tiers()
+                        .pointer(tier.id())
+                        .filter(now -> now.generation() == later.generation())
+                        .isPresent()) {
+            throw new RejectedException(
+                    ErrorCode.NOT_READY, name + " takes no writes: " + later.reason());
+        }
+    }
+
+    /** Saves a failover the wait for the store. A failure may only mean that the image lags. */
+    void checkStoreAsFollower() {
+        if (storeChecked || checkedAsFollower || laterUploads != null) {
+            return;
+        }
+        checkedAsFollower = true;
+        Optional<TierPointer> pointer = tier.image().get().tiers().pointer(tier.id());
+        if (pointer.isEmpty()) {
+            storeChecked = true;
+            return;
+        }
+        var unused =
+                tier.links()
+                        .requireNotAhead(tier.id(), pointer.get())
+                        .thenRun(() -> loop.submit(() -> storeChecked = laterUploads == null));
     }
 
     /** The log has all records of the tier, if there is one. */
@@ -225,6 +316,7 @@ final class TierAlignment {
     /** It leads in this epoch, so nothing may restart its log any more. */
     void end() {
         alignedIn = leaderEpoch;
+        storeChecked = laterUploads == null;
     }
 
     private void retryLater(RejectedException failure, int epoch, FollowerFiles files) {

@@ -14,6 +14,12 @@ public interface TierLinks {
     /** Commits a later log start offset. Completes when this node's image shows it. */
     CompletableFuture<?> advanceStart(TopicIdPartition partition, int leaderEpoch, long offset);
 
+    /**
+     * Fails with FAILED_PRECONDITION if the store has later uploads than this pointer. Completes
+     * with true if it has none, and with false if it does not respond.
+     */
+    CompletableFuture<Boolean> requireNotAhead(TopicIdPartition partition, TierPointer tier);
+
     /** The producers at the end of a tier, from the footer of its last object. */
     CompletableFuture<ProducerSnapshot> producersAtEnd(
             TopicIdPartition partition, TierPointer tier);
@@ -35,6 +41,12 @@ public interface TierLinks {
     /** Of a node that is not connected to any. */
     TierLinks NONE =
             new TierLinks() {
+                @Override
+                public CompletableFuture<Boolean> requireNotAhead(
+                        TopicIdPartition partition, TierPointer tier) {
+                    return CompletableFuture.completedFuture(false);
+                }
+
                 @Override
                 public CompletableFuture<?> advanceStart(
                         TopicIdPartition partition, int leaderEpoch, long offset) {

@@ -4,7 +4,7 @@ import io.kq.broker.tiering.PointPromise.Pin;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.restore.RestoredCluster;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
@@ -71,7 +71,7 @@ public record PointPins(
             return false;
         }
         boolean justRestored =
-                RestoredCluster.firstProducerId(image) > 0
+                ProducerIdRange.restoredStart(image) > 0
                         && nowMillis - image.cluster().createdAtMillis() < UNDO_PERIOD.toMillis();
         if (image.topic(ended.topicId()).isEmpty()) {
             // Only the points tell a purge from the copy of an undeleted topic, which has its

@@ -1,5 +1,6 @@
 package io.kq.broker.tiering;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.kq.log.io.LogBytes;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.remote.ObjectContent;
@@ -313,8 +314,12 @@ public final class StoredTier implements Pages<ObjectStoreException> {
     /**
      * Refuses to work on a tier that has had later commits than the metadata shows, as after a
      * restore from an older backup. Its newer objects would be taken for orphans.
+     *
+     * @return whether the next sequence has a manifest, which may never have been committed
      */
-    void requireNotAhead(TierPointer pointer) throws ObjectStoreException {
+    @CanIgnoreReturnValue
+    boolean requireNotAhead(TierPointer pointer) throws ObjectStoreException {
+        boolean hasNext = false;
         String prefix = keys.manifestPrefix();
         for (StoredObject found : store.listAll(prefix)) {
             long sequence = TierKeys.sequenceOf(found.key().substring(prefix.length())).orElse(0);
@@ -328,6 +333,8 @@ public final class StoredTier implements Pages<ObjectStoreException> {
                                 + ", so it is older than the store; see docs/operate/restore.md"
                                 + "#volumes-that-are-older-than-the-object-store");
             }
+            hasNext |= sequence > pointer.sequence();
         }
+        return hasNext;
     }
 }

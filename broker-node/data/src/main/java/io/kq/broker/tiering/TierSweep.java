@@ -104,6 +104,11 @@ final class TierSweep {
         lastFull = null;
     }
 
+    /** Asks for a commit of this sequence, which already has an uncommitted manifest. */
+    void supersede(long sequence) {
+        orphanedSequence = Math.max(orphanedSequence, sequence);
+    }
+
     /** Whether orphans wait for the next commit. */
     boolean needsCommit(TierPointer current) {
         return orphanedSequence > current.sequence();

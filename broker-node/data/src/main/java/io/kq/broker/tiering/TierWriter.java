@@ -426,7 +426,7 @@ final class TierWriter {
         }
         cache.clear();
         StoredTier stored = stored(pointer);
-        stored.requireNotAhead(pointer);
+        boolean hasLeftover = stored.requireNotAhead(pointer);
         repair.check(stored, topic.name(), pointer, now);
         // A rebuilt manifest can list an object that the manifest of a waiting sweep does not.
         if (listed == null
@@ -435,6 +435,10 @@ final class TierWriter {
             sweep = new TierSweep(services, log.leaderEpoch());
             sweepLimit = new SweepLimit(log, services);
             purge = new PurgeSweep(services);
+        }
+        // After a rollback, a restore would take it for the offsets that this leader writes.
+        if (hasLeftover) {
+            sweep.supersede(pointer.sequence() + 1);
         }
         // An empty tier's manifest is replaced unread: it may be the lost one whose records
         // an operator has given up.

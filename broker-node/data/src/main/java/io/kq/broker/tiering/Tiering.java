@@ -64,11 +64,15 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(250);
     private static final int QUEUE_MAX = 1 << 20;
 
+    /** Elections wait for these threads, so they do not queue behind uploads. */
+    private static final int CHECK_THREADS = 16;
+
     private final Host host;
     private final TierPeers peers;
     private final TierServices services;
     private final StoreOwnership ownership;
     private final TierRemoval removal;
+    private final RollbackChecks rollbackChecks;
     private final ScheduledExecutorService scheduler;
     private final ExecutorService workers;
 
@@ -133,6 +137,14 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
         this.removal = new TierRemoval(host.nodeId(), services, ownership, () -> pins);
         this.scheduler = host.threads().scheduler("kq-tiering");
         this.workers = host.threads().refusing("kq-upload", threadCount, QUEUE_MAX);
+        ExecutorService checkers =
+                host.threads().refusing("kq-tier-check", CHECK_THREADS, QUEUE_MAX);
+        this.rollbackChecks =
+                new RollbackChecks(
+                        services,
+                        ownership,
+                        check -> checkers.execute(guarded(check)),
+                        host.clock());
     }
 
     /** Begins to work on these partitions, until the result is closed. */
@@ -343,6 +355,7 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
     }
 
     private void tick(PartitionRegistry partitions) {
+        rollbackChecks.tick();
         MetadataImage image = host.metadata().image();
         led.values()
                 .removeIf(
@@ -455,6 +468,12 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
                             }
                             return offset;
                         });
+    }
+
+    @Override
+    public CompletableFuture<Boolean> requireNotAhead(
+            TopicIdPartition partition, TierPointer tier) {
+        return rollbackChecks.begin(partition, tier);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kq.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.partition.files.SeenMetadata;
 import io.kq.broker.partition.files.SeenMetadataFile;
@@ -36,6 +37,7 @@ class RollbackGuardTest implements DiskHistory {
     private final List<String> refusals = new ArrayList<>();
     private OptionalLong cleanBrokerEpoch = OptionalLong.empty();
     private boolean allowed;
+    private boolean failsWrites;
     private MetadataImage image = MetadataImage.EMPTY;
     private long term = 1;
     private long nowMillis;
@@ -47,6 +49,9 @@ class RollbackGuardTest implements DiskHistory {
 
     @Override
     public void write(SeenMetadata seen) {
+        if (failsWrites) {
+            throw new IllegalStateException("the disk has failed");
+        }
         new SeenMetadataFile(directory, "c").write(seen);
     }
 
@@ -128,6 +133,22 @@ class RollbackGuardTest implements DiskHistory {
         idle(5);
         guard.saveIfChanged(image, () -> Set.of(LOG));
         return snapshot;
+    }
+
+    @Test
+    void savesAgainAfterAFailure() {
+        bootstrap(10);
+        RollbackGuard guard = start();
+        failsWrites = true;
+        assertThatThrownBy(() -> guard.saveIfChanged(image, Set::of)).hasMessageContaining("disk");
+        failsWrites = false;
+
+        guard.saveIfChanged(image, () -> Set.of(LOG));
+
+        assertThat(read())
+                .singleElement()
+                .extracting(SeenMetadata::replicas)
+                .isEqualTo(Set.of(LOG));
     }
 
     @Test

@@ -182,7 +182,7 @@ class FaultyLinkScenario {
                 .anyMatch(line -> line.endsWith("state changes: billing."));
         source.write("count-input", "late");
         operator.awaitFinding("'count' has 1 partition(s) with later records");
-        assertThat(operator.run(new MirrorCommand.Delete(false)).warnings())
+        assertThat(operator.run(new MirrorCommand.Delete(false, true)).warnings())
                 .containsExactly("Only the source has the records of count-input-0 from offset 1.");
     }
 

@@ -399,7 +399,8 @@ class MirrorIT {
         target.write("t-dr-open", "after");
         target.commit("t-readers", "t-dr", 2);
         assertThat(target.values("t-dr-open")).containsExactly("after");
-        operator.run(new MirrorCommand.Delete(false));
+        // The source has committed the transaction that the failover aborted here.
+        operator.run(new MirrorCommand.Delete(false, true));
 
         source.writeFile(directory, "dr");
         assertThatThrownBy(

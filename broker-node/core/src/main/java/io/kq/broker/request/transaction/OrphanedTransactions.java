@@ -7,7 +7,7 @@ import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.log.OpenTransaction;
 import io.kq.log.remote.format.UploadedOutcome;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.restore.RestoredCluster;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.record.TransactionMarker;
 import io.kq.protocol.tier.TierPointer;
@@ -80,7 +80,7 @@ public final class OrphanedTransactions {
 
     private void look() {
         MetadataImage image = log.image();
-        long firstProducerId = RestoredCluster.firstProducerId(image);
+        long firstProducerId = ProducerIdRange.restoredStart(image);
         if (firstProducerId == 0 && uploaded.isEmpty() && !image.cluster().id().isEmpty()) {
             loop.close();
             return;

@@ -1,5 +1,6 @@
 package io.kq.broker.partition.files;
 
+import io.kq.metadata.image.HistoryPoint;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.record.ControllerTerm;
 import io.kq.protocol.TopicIdPartition;
@@ -20,13 +21,6 @@ public record SeenMetadata(
         Set<TopicIdPartition> replicas,
         boolean refused) {
 
-    /** Whether the quorum's history has what was seen. */
-    public enum Verdict {
-        INCLUDED,
-        LOST,
-        UNKNOWN
-    }
-
     public SeenMetadata {
         replicas = Set.copyOf(replicas);
     }
@@ -40,14 +34,7 @@ public record SeenMetadata(
         return new SeenMetadata(sequence, term, replicas, true);
     }
 
-    /** {@code current} was committed after this was seen, so it cannot merely lag. */
-    public Verdict in(ClusterInfo current) {
-        if (current.lastBatchSequence() < sequence) {
-            return Verdict.LOST;
-        }
-        if (term.isEmpty() || current.mayHaveDroppedTermAt(sequence)) {
-            return Verdict.UNKNOWN;
-        }
-        return term.equals(current.termAt(sequence)) ? Verdict.INCLUDED : Verdict.LOST;
+    public HistoryPoint.Verdict in(ClusterInfo current) {
+        return new HistoryPoint(sequence, term).in(current);
     }
 }

@@ -4,11 +4,15 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.kq.log.remote.ObjectContent;
 import io.kq.log.remote.ObjectStoreException;
+import io.kq.log.remote.StoredObject;
 import io.kq.log.remote.format.TierKeys;
+import io.kq.metadata.image.HistoryPoint;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.ControllerTerm;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +30,7 @@ record BackupPosition(StoredBackups backups) {
     /** Called before each upload, so that no backup is ahead of the position. */
     void record(ClusterInfo cluster) throws ObjectStoreException {
         if (cluster.supports(Capability.CONTROLLER_TERMS)) {
-            String position = positionAt(cluster.lastBatchSequence(), cluster);
+            String position = format(HistoryPoint.lastOf(cluster));
             backups.store()
                     .put(PREFIX + cluster.id(), ObjectContent.of(position.getBytes(US_ASCII)));
         }
@@ -34,7 +38,7 @@ record BackupPosition(StoredBackups backups) {
 
     /** Copies the newest backup to {@code set-aside/} unless the quorum has all that it had. */
     void preserveIfAhead(ClusterInfo cluster) throws ObjectStoreException {
-        if (read(cluster).filter(position -> !includes(cluster, position)).isEmpty()) {
+        if (read(cluster).filter(position -> isLost(position, cluster)).isEmpty()) {
             return;
         }
         Optional<StoredBackups.Stored> newest =
@@ -60,21 +64,40 @@ record BackupPosition(StoredBackups backups) {
         }
     }
 
-    /** A damaged position proves nothing, so it counts as lost. */
-    private static boolean includes(ClusterInfo cluster, String position) {
-        if (!position.matches("\\d{1,18} \\d{1,18}")) {
-            return false;
-        }
-        long sequence = Long.parseLong(position, 0, position.indexOf(' '), 10);
-        return sequence <= cluster.lastBatchSequence()
-                && (cluster.mayHaveDroppedTermAt(sequence)
-                        || position.equals(positionAt(sequence, cluster)));
+    /** The keys of the copies that {@link #preserveIfAhead} has made, and nobody has deleted. */
+    List<String> preserved(ClusterInfo cluster) throws ObjectStoreException {
+        return backups
+                .store()
+                .listAll(TierKeys.SET_ASIDE + StoredBackups.prefixOf(cluster.id()))
+                .stream()
+                .map(StoredObject::key)
+                .toList();
     }
 
-    /** A rolled-back quorum uses a sequence again, but in a term that began at another time. */
-    private static String positionAt(long sequence, ClusterInfo cluster) {
-        return sequence
-                + " "
-                + cluster.termAt(sequence).map(ControllerTerm::startedAtMillis).orElse(0L);
+    private static String format(HistoryPoint point) {
+        return point.sequence()
+                + point.term()
+                        .map(
+                                term ->
+                                        " "
+                                                + term.term()
+                                                + " "
+                                                + term.firstSequence()
+                                                + " "
+                                                + term.startedAtMillis())
+                        .orElse("");
+    }
+
+    /** A damaged position proves nothing, so it counts as lost. */
+    private static boolean isLost(String position, ClusterInfo cluster) {
+        if (!position.matches("\\d{1,18}(( \\d{1,18}){3})?")) {
+            return true;
+        }
+        long[] fields = Stream.of(position.split(" ", -1)).mapToLong(Long::parseLong).toArray();
+        Optional<ControllerTerm> term =
+                fields.length == 1
+                        ? Optional.empty()
+                        : Optional.of(new ControllerTerm(fields[1], fields[2], fields[3]));
+        return new HistoryPoint(fields[0], term).in(cluster) == HistoryPoint.Verdict.LOST;
     }
 }

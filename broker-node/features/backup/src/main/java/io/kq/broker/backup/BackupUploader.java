@@ -43,6 +43,8 @@ public final class BackupUploader {
     private OptionalLong checkedAtNanos = OptionalLong.empty();
     private boolean failing;
 
+    private volatile List<String> setAside = List.of();
+
     /** When the last backup was taken, else when the term began; empty on other nodes. */
     private volatile OptionalLong takenAtNanos = OptionalLong.empty();
 
@@ -81,6 +83,13 @@ public final class BackupUploader {
                 : Duration.ofNanos(clock.nanoTime() - since.getAsLong());
     }
 
+    /**
+     * The keys of backups with metadata that the quorum has lost; empty on other nodes. Any thread.
+     */
+    public List<String> setAside() {
+        return setAside;
+    }
+
     /** Uploads a backup if one is due. */
     public void step() throws InterruptedException {
         Optional<MetadataImage> image =
@@ -88,6 +97,7 @@ public final class BackupUploader {
         if (image.isEmpty()) {
             uploaded = null;
             groups = null;
+            setAside = List.of();
             takenAtNanos = OptionalLong.empty();
             return;
         }
@@ -100,6 +110,9 @@ public final class BackupUploader {
             return;
         }
         try {
+            if (!setAside.isEmpty()) {
+                setAside = new BackupPosition(backups).preserved(image.get().cluster());
+            }
             if (isDue(image.get()) && !upload(image.get(), nowNanos)) {
                 return;
             }
@@ -145,6 +158,7 @@ public final class BackupUploader {
         BackupPosition position = new BackupPosition(backups);
         if (uploaded == null) {
             position.preserveIfAhead(image.cluster());
+            setAside = position.preserved(image.cluster());
         }
         if (groups == null) {
             groups = backups.newestGroupsOf(metadata.clusterId());

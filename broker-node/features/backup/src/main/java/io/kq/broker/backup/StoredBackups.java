@@ -58,7 +58,7 @@ public record StoredBackups(ObjectStore store) {
         return Long.parseLong(key, key.lastIndexOf('-') + 1, key.lastIndexOf('.'), 10);
     }
 
-    private static String prefixOf(String clusterId) {
+    static String prefixOf(String clusterId) {
         return PREFIX + clusterId + "/";
     }
 

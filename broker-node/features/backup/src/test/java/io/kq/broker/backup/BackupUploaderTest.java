@@ -162,6 +162,10 @@ class BackupUploaderTest {
                             assertThat(kept.key()).isEqualTo("set-aside/" + newest);
                             assertThat(store.get(kept.key())).isEqualTo(bytes);
                         });
+        assertThat(uploader.setAside()).hasSize(isLost ? 1 : 0);
+        store.delete("set-aside/" + newest);
+        stepAfter(INTERVAL);
+        assertThat(uploader.setAside()).isEmpty();
     }
 
     @Test

@@ -22,6 +22,12 @@ record InlineDownloads(TierLinks real, ManualEventLoop loop) implements TierLink
     }
 
     @Override
+    public CompletableFuture<Boolean> requireNotAhead(
+            TopicIdPartition partition, TierPointer tier) {
+        return real.requireNotAhead(partition, tier);
+    }
+
+    @Override
     public CompletableFuture<Boolean> upload(TopicIdPartition partition, long endOffset) {
         return real.upload(partition, endOffset);
     }

@@ -325,6 +325,7 @@ record Lifecycle(Job job) {
                                                 == MirroredTopic.State.PROMOTED)
                         .toList();
         if (promoted.isEmpty() && job.target().link().state() != MirrorLink.State.PROMOTED) {
+            refreshAfterFailover(report);
             return Optional.empty();
         }
         try {
@@ -346,18 +347,27 @@ record Lifecycle(Job job) {
         }
     }
 
+    /** The source is usually gone, so a failure to read it does not block the deletion. */
+    private void refreshAfterFailover(Report report) {
+        if (job.target().topics().stream().allMatch(TopicImage::isReadOnly)) {
+            return;
+        }
+        try {
+            var unused = job.status().watchLateWrites(job.round(Round.Mode.COMPARE, List.of()));
+        } catch (SourceException | RejectedException e) {
+            report.warn("The source was not checked for late writes: " + e.getMessage());
+        }
+    }
+
     /** Only the mirror shows where they start. */
     private void requireNoLateWrites() {
-        List<MirrorPartition> late =
-                job.status().lateWrites().stream()
-                        .filter(one -> one.state() == MirrorPartition.State.PROMOTED)
-                        .toList();
+        List<MirrorPartition> late = job.status().lateWrites();
         if (!late.isEmpty()) {
             MirrorPartition first = late.get(0);
             throw Job.refusal(
                     String.format(
                             Locale.ROOT,
-                            "The source has got records in %d partition(s) since the promotion; 'kq"
+                            "The source has got records in %d partition(s) since the last copy; 'kq"
                                 + " mirror describe %s' lists them. Read them with a consumer of"
                                 + " the source, for example 'kafka-console-consumer.sh --topic %s"
                                 + " --partition %d --offset %d', and produce them here. Then add"

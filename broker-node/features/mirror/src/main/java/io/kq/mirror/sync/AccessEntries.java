@@ -1,18 +1,22 @@
 package io.kq.mirror.sync;
 
+import io.kq.metadata.decision.AclPatterns;
 import io.kq.metadata.decision.AlterMemberships;
 import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
 import io.kq.metadata.decision.MetadataOperation.CreateAcls;
 import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
+import io.kq.metadata.decision.MirrorOperation;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MembershipChanged;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclFilter;
+import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
+import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.quota.Quota;
@@ -125,7 +129,14 @@ record AccessEntries(Target target, MirrorScope scope) {
 
     private void writeAcl(AclBinding acl, Optional<Boolean> present) {
         if (present.isPresent()) {
-            target.submit(new CreateAcls(List.of(acl), false));
+            boolean mayReachNewTopic =
+                    acl.permission() == AclPermission.ALLOW
+                            && (acl.type() == ResourceType.TOPIC
+                                    || AclPatterns.grantsAllApplications(acl));
+            target.submit(new CreateAcls(List.of(acl), /* validateOnly= */ mayReachNewTopic));
+            if (mayReachNewTopic) {
+                target.submit(new MirrorOperation.CopyGrant(acl, scope.seenTopics()));
+            }
             return;
         }
         NameFilter names =

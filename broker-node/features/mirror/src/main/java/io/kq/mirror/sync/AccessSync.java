@@ -2,6 +2,7 @@ package io.kq.mirror.sync;
 
 import static io.kq.mirror.sync.OwnedEntries.present;
 
+import io.kq.metadata.decision.AclPatterns;
 import io.kq.mirror.source.SourceAcls;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.AccessEntries.QuotaKey;
@@ -11,6 +12,7 @@ import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNotes;
+import io.kq.protocol.mirror.MirrorSelection.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -219,6 +221,21 @@ record AccessSync(Round round, Takeover takeover) {
                                                 + " this cluster's own topics. Add them with 'kq"
                                                 + " users groups'."));
         return synced && escaped.isEmpty();
+    }
+
+    /**
+     * Whether the source restricts a topic whose copy would be open to everybody without an ACL.
+     */
+    static boolean needsAcl(Round round, String topic) {
+        if (round.skips(Part.ACLS)
+                || !round.local().enforcesAcls()
+                || !round.local().accessSettings().allowsIfNoAcl().orElseThrow()) {
+            return false;
+        }
+        Set<AclBinding> fences = round.fences();
+        return round.reads().acls().stream()
+                .flatMap(acls -> acls.bindings().stream())
+                .anyMatch(acl -> AclPatterns.matchesTopic(acl, topic) && !fences.contains(acl));
     }
 
     /** Lets the sync delete the fence that the other cluster's promotion has left on a topic. */

@@ -1,5 +1,6 @@
 package io.kq.mirror.sync;
 
+import io.kq.metadata.decision.AclPatterns;
 import io.kq.mirror.local.LocalCluster;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclPermission;

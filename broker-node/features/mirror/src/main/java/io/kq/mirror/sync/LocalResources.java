@@ -1,6 +1,7 @@
 package io.kq.mirror.sync;
 
 import io.kq.broker.request.group.NamedPartition;
+import io.kq.metadata.decision.AclPatterns;
 import io.kq.mirror.local.LocalGroups;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.acl.AclBinding;

@@ -1,6 +1,8 @@
 package io.kq.mirror.sync;
 
+import io.kq.metadata.decision.AclPatterns;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.AclPermission;
@@ -42,6 +44,7 @@ public final class MirrorScope {
 
     private final Target target;
     private final AclRules rules;
+    private final Map<String, TopicImage> seenTopics;
     private final TopicOwnership topics;
     private final Names topicNames;
     private final Names groupNames;
@@ -63,6 +66,7 @@ public final class MirrorScope {
             Collection<AclBinding> sourceAcls) {
         this.target = target;
         this.rules = image.acls();
+        this.seenTopics = image.topics();
         this.topics = topics;
         this.topicNames = Names.topics(link.selection());
         this.groupNames = Names.groups(link.selection());
@@ -90,6 +94,11 @@ public final class MirrorScope {
     /** Whether the whole cluster is the mirror's, so that it gets all rules as they are. */
     public boolean isWholeCluster() {
         return isUnfiltered() && topics.own().isEmpty();
+    }
+
+    /** The topics that its decisions hold for. */
+    Map<String, TopicImage> seenTopics() {
+        return seenTopics;
     }
 
     public boolean isUnfiltered() {
@@ -133,7 +142,8 @@ public final class MirrorScope {
             return isUnfiltered() && acl.permission() == AclPermission.DENY;
         }
         if (isUnfiltered()) {
-            return true;
+            // The applications of own topics can start a group or a transaction at any time.
+            return topics.own().isEmpty() || !AclPatterns.grantsAllApplications(acl);
         }
         String prefix = AclPatterns.prefix(acl);
         return switch (acl.type()) {

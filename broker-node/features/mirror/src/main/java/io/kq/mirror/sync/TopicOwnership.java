@@ -5,8 +5,6 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.source.SourceCluster;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
-import io.kq.protocol.mirror.MirrorSelection.Part;
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -27,8 +25,6 @@ record TopicOwnership(
         NavigableSet<String> own,
         Set<String> moved,
         boolean unfiltered) {
-
-    private static final Set<Part> ACCESS_PARTS = Set.of(Part.ACLS, Part.QUOTAS, Part.USERS);
 
     static TopicOwnership of(Round round, MetadataImage image) {
         MirrorLink link = round.link();
@@ -98,7 +94,6 @@ record TopicOwnership(
             return false;
         }
         MirrorLink other = image.mirrors().require(topic.mirror().orElseThrow().mirror());
-        return other.sourceClusterId().equals(link.sourceClusterId())
-                && Collections.disjoint(other.selection().skipped(), ACCESS_PARTS);
+        return link.sharesAccessWith(other);
     }
 }

@@ -287,7 +287,10 @@ public record TopicSync(Round round) {
                         round.target()
                                 .submit(
                                         new MirrorOperation.CreateCopy(
-                                                origin(topic), create, replaced)));
+                                                origin(topic),
+                                                create,
+                                                replaced,
+                                                AccessSync.needsAcl(round, topic.name()))));
     }
 
     private void adopt(SourceCluster.Topic topic, TopicImage local) {

@@ -77,7 +77,7 @@ final class CutoverRun {
                 model.onFormerSourceReturned();
                 check("after the source's return", live);
             }
-            mirror.run(new MirrorCommand.Delete(false));
+            mirror.run(new MirrorCommand.Delete(false, /* force= */ !planned));
             repeat(5, this::change);
             reverse();
         }

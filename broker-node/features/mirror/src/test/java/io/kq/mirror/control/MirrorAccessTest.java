@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.health.Finding;
+import io.kq.metadata.decision.MetadataOperation;
 import io.kq.metadata.decision.MirrorOperation;
 import io.kq.mirror.source.AccessSettings;
 import io.kq.protocol.TopicPartition;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -161,12 +163,106 @@ class MirrorAccessTest {
         create(MirrorSelection.ALL);
         west.createTopic("payroll", Map.of());
 
+        assertThat(allows("audit", "payroll")).as("before any sync").isFalse();
+        assertThat(allows("audit", "orders")).isTrue();
         mirror.sync();
-
         assertThat(localEntries())
                 .containsExactly(
                         "acl ALLOW User:audit READ orders", "acl DENY User:hr READ orders");
         assertThat(health()).isEmpty();
+        remove(source, AUDIT);
+        mirror.sync();
+        assertThat(allows("audit", "orders")).isFalse();
+    }
+
+    @Test
+    void aCopiedGrantDoesNotCoverTheCopyOfAnotherSource() {
+        add(source, AUDIT);
+        create(MirrorSelection.ALL);
+        SimulatedCluster north = new SimulatedCluster("north", clock, RandomSource.seeded(3));
+        north.createTopic("payroll", Map.of());
+
+        new SimulatedMirror("other", north, west)
+                .run(
+                        new MirrorCommand.Create(
+                                MirrorSelection.ofTopics("payroll"),
+                                false,
+                                true,
+                                false,
+                                List.of("access")));
+
+        assertThat(west.topic("payroll").isReadOnly()).isTrue();
+        assertThat(allows("audit", "payroll")).isFalse();
+    }
+
+    @Test
+    void aGrantIsNotCopiedOverATopicThatIsCreatedDuringTheSync() {
+        create(MirrorSelection.ALL);
+        add(source, AUDIT);
+        west.beforeNext(
+                MetadataOperation.CreateAcls.class, () -> west.createTopic("payroll", Map.of()));
+
+        mirror.sync();
+
+        assertThat(allows("audit", "payroll")).isFalse();
+        assertThat(health()).isEmpty();
+        assertThat(allows("audit", "orders")).isTrue();
+    }
+
+    @Test
+    void aCopyDoesNotLoseItsLastAclToATopicThatIsCreatedDuringTheSync() {
+        allowIfNoAcl();
+        add(source, AUDIT);
+        create(MirrorSelection.ALL);
+        east.createTopic("returns", Map.of());
+        west.beforeNext(
+                MirrorOperation.CreateCopy.class, () -> west.createTopic("payroll", Map.of()));
+
+        mirror.sync();
+        assertThat(west.image().topics()).containsKeys("payroll", "returns");
+        assertThat(localEntries())
+                .as("without an ACL, everybody could read it")
+                .contains("acl ALLOW User:audit READ returns");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READ GROUP", "WRITE TRANSACTIONAL_ID"})
+    void noOwnTopicIsCreatedWhileACopiedWildcardWouldCoverItsApplications(String right) {
+        String wildcard = "acl ALLOW User:audit " + right + ":*";
+        add(source, wildcard);
+        create(MirrorSelection.ALL);
+
+        assertThatThrownBy(() -> west.createTopic("payroll", Map.of()))
+                .hasMessageContainingAll("User:audit", "--accept scope:payroll");
+
+        create(MirrorSelection.ALL, "scope:canary");
+        west.createTopic("canary", Map.of());
+        mirror.run(new MirrorCommand.Pause());
+        remove(local, wildcard);
+        west.createTopic("payroll", Map.of());
+        mirror.run(new MirrorCommand.Resume(OptionalLong.empty()));
+        syncFully();
+        assertThat(localEntries()).isEmpty();
+    }
+
+    @Test
+    void afterAStagedCutoverOnlyTheMovedUsersKeepALaterTopic() {
+        east.createTopic("payroll", Map.of());
+        add(source, "acl ALLOW User:hr READ payroll", "acl ALLOW User:hr READ new-*");
+        add(source, "acl ALLOW User:shop READ orders", "acl ALLOW User:shop READ new-*");
+        create(MirrorSelection.ALL);
+        mirror.run(new MirrorCommand.Promote(List.of("payroll"), false, Duration.ofSeconds(5)));
+
+        west.createTopic("new-changelog", Map.of());
+
+        assertThat(allows("hr", "new-changelog")).isTrue();
+        assertThat(allows("shop", "new-changelog")).isFalse();
+    }
+
+    private void allowIfNoAcl() {
+        Optional<Boolean> on = Optional.of(true);
+        east.access = new AccessSettings(on, east.access.superUsers(), on, on);
+        west.access = east.access;
     }
 
     @ParameterizedTest
@@ -214,13 +310,10 @@ class MirrorAccessTest {
                 .containsExactly("acl ALLOW User:hr READ payroll", "acl DENY User:hr READ orders");
     }
 
-    @ParameterizedTest
-    @CsvSource({"ALLOW", "DENY"})
-    void theLastAclOfALaterTopicStaysIfEverybodyMayUseATopicWithoutAcls(String permission) {
-        Optional<Boolean> on = Optional.of(true);
-        east.access = new AccessSettings(on, east.access.superUsers(), on, on);
-        west.access = east.access;
-        String copied = "acl " + permission + " User:audit READ ";
+    @Test
+    void theLastDenialOfALaterTopicStaysIfEverybodyMayUseATopicWithoutAcls() {
+        allowIfNoAcl();
+        String copied = "acl DENY User:audit READ ";
         add(source, copied + "*");
         create(MirrorSelection.ALL);
         west.createTopic("payroll", Map.of());

@@ -67,6 +67,7 @@ final class SimulatedCluster implements LocalCluster {
     private final Map<TopicIdPartition, List<String>> logs = new HashMap<>();
     private final ManualClock clock;
     private final RandomSource random;
+    private final Map<Class<?>, Runnable> concurrent = new HashMap<>();
     private MetadataImage image = MetadataImage.EMPTY;
     private RemoteCluster source = asSource;
     private Runnable meanwhile = () -> {};
@@ -134,11 +135,17 @@ final class SimulatedCluster implements LocalCluster {
     @Override
     @SuppressWarnings("unchecked") // Each decision has its operation's type of reply.
     public <R> R submit(MetadataOperation<R> operation) {
+        Optional.ofNullable(concurrent.remove(operation.getClass())).ifPresent(Runnable::run);
         clock.advance(Duration.ofMillis(1));
         Decision<?> decision = decide(operation, new Turn(clock.epochMillis(), 1, random));
         apply(decision.records());
         groups.onTopicsChanged();
         return (R) decision.reply();
+    }
+
+    /** Runs after the mirror has read the metadata, and before its next such change is decided. */
+    void beforeNext(Class<?> operation, Runnable change) {
+        concurrent.put(operation, change);
     }
 
     private Decision<?> decide(MetadataOperation<?> operation, Turn turn) {

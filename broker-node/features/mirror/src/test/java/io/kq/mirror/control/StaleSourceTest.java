@@ -136,4 +136,24 @@ class StaleSourceTest {
 
         assertThat(mirror.run(new MirrorCommand.Delete(false)).warnings()).isEmpty();
     }
+
+    @Test
+    void aDeletionNeedsForceForRecordsThatAFailoverDidNotKnowOf() {
+        mirror.run(new MirrorCommand.Pause());
+        east.log(ORDERS).add("written during the pause");
+        mirror.failOver();
+
+        assertThatThrownBy(() -> mirror.run(new MirrorCommand.Delete(false)))
+                .hasMessageContainingAll("--topic orders --partition 0 --offset 0", "--force");
+    }
+
+    @Test
+    void aDeletionAfterAFailoverNeedsNoSource() {
+        east.asSource.failAfter(0);
+        mirror.failOver();
+        east.asSource.failAfter(0);
+
+        assertThat(mirror.run(new MirrorCommand.Delete(false)).warnings())
+                .anyMatch(line -> line.contains("late writes"));
+    }
 }

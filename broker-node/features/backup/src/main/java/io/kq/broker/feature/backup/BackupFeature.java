@@ -91,6 +91,8 @@ public final class BackupFeature {
         return points(host, tiering, registry)
                 .withMeters(RemoteMetrics.ofBackups(uploader::age))
                 .withHealth(
+                        report -> report.withFindings(BackupFindings.setAside(uploader.setAside())))
+                .withHealth(
                         report ->
                                 heartbeats.isLocked()
                                         ? report.withFindings(List.of(BackupFindings.locked()))

@@ -1,62 +1,75 @@
-package io.kq.mirror.sync;
+package io.kq.metadata.decision;
 
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
+import io.kq.protocol.acl.ResourceType;
 import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /** The names that an ACL applies to. Pure. */
-final class AclPatterns {
+public final class AclPatterns {
 
     private AclPatterns() {}
 
-    static boolean isWildcard(AclBinding acl) {
+    public static boolean isWildcard(AclBinding acl) {
         return acl.pattern() == PatternType.LITERAL && acl.name().equals(AclBinding.ANY_NAME);
     }
 
-    static boolean isForOneName(AclBinding acl) {
+    public static boolean isForOneName(AclBinding acl) {
         return acl.pattern() == PatternType.LITERAL && !isWildcard(acl);
     }
 
+    /** Whether it grants something on all groups, or on all transactional ids. */
+    public static boolean grantsAllApplications(AclBinding acl) {
+        return acl.permission() == AclPermission.ALLOW
+                && isWildcard(acl)
+                && (acl.type() == ResourceType.GROUP
+                        || acl.type() == ResourceType.TRANSACTIONAL_ID);
+    }
+
     /** What all of its names start with. */
-    static String prefix(AclBinding acl) {
+    public static String prefix(AclBinding acl) {
         return isWildcard(acl) ? "" : acl.name();
     }
 
-    static boolean matches(AclBinding acl, String name) {
+    public static boolean matches(AclBinding acl, String name) {
         return isForOneName(acl) ? name.equals(acl.name()) : name.startsWith(prefix(acl));
     }
 
+    public static boolean matchesTopic(AclBinding acl, String topic) {
+        return acl.type() == ResourceType.TOPIC && matches(acl, topic);
+    }
+
     /** A view of the names that it applies to. Ignores the resource type. */
-    static SortedSet<String> matching(AclBinding acl, NavigableSet<String> names) {
+    public static SortedSet<String> matching(AclBinding acl, NavigableSet<String> names) {
         String last = isForOneName(acl) ? acl.name() : prefix(acl) + Character.MAX_VALUE;
         return names.subSet(prefix(acl), true, last, true);
     }
 
     /** Whether both apply to some resource. */
-    static boolean overlap(AclBinding one, AclBinding other) {
+    public static boolean overlap(AclBinding one, AclBinding other) {
         return one.type() == other.type()
                 && (matches(one, prefix(other)) || matches(other, prefix(one)));
     }
 
     /** Whether it denies something that the grant may allow. Ignores operations and hosts. */
-    static boolean mayRestrict(AclBinding acl, AclBinding grant) {
+    public static boolean mayRestrict(AclBinding acl, AclBinding grant) {
         return acl.permission() == AclPermission.DENY
                 && overlap(acl, grant)
                 && mayBeSameClient(acl.principal(), grant.principal());
     }
 
-    private static boolean mayBeSameClient(Principal one, Principal other) {
+    static boolean mayBeSameClient(Principal one, Principal other) {
         return one.equals(other)
                 || Stream.of(one, other)
                         .anyMatch(who -> who.isGroup() || who.equals(Principal.ANYBODY));
     }
 
     /** The same rule for a single name. */
-    static AclBinding narrowedTo(AclBinding acl, String name) {
+    public static AclBinding narrowedTo(AclBinding acl, String name) {
         return new AclBinding(
                 acl.type(),
                 name,

@@ -1,0 +1,63 @@
+package io.kq.metadata.image;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.ClusterCreated;
+import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProducerIdRangeTest {
+    private static final long CREATED = 1_800_000_000_000L;
+    private static final long DECADE_MILLIS = 10 * 365 * 86_400_000L;
+
+    private static MetadataImage cluster(String id, long nextProducerId) {
+        List<MetadataRecord> records =
+                List.of(
+                        new ClusterCreated(id, CREATED, 1, 0),
+                        new ProducerIdsAllocated(nextProducerId, 0, 0));
+        return ImageRecords.restore(records, 1, 1);
+    }
+
+    @Test
+    void clustersStartFarFromKafkaAndFromEachOther() {
+        long[] starts =
+                IntStream.range(0, 100)
+                        .mapToLong(i -> ProducerIdRange.next(cluster("c" + i, 3_000), CREATED))
+                        .sorted()
+                        .toArray();
+
+        assertThat(starts[0]).isGreaterThan(1L << 40);
+        for (int i = 1; i < starts.length; i++) {
+            assertThat(starts[i] - starts[i - 1]).isGreaterThan(1_000_000);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, (1L << 40) + (1L << 46), CREATED * 1_000})
+    void votersFromASnapshotRepeatNoBlock(long nextProducerId) {
+        MetadataImage snapshot = cluster("c", nextProducerId);
+        long forgotten = ProducerIdRange.next(snapshot, CREATED + 60_000);
+
+        assertThat(ProducerIdRange.next(snapshot, CREATED + 61_000))
+                .isGreaterThanOrEqualTo(forgotten + 1_000);
+    }
+
+    @Test
+    void aClockThatGoesBackRepeatsNoBlock() {
+        long next = ProducerIdRange.next(cluster("c", 1_000), CREATED + 60_000) + 1_000;
+
+        assertThat(ProducerIdRange.next(cluster("c", next), CREATED - 1)).isEqualTo(next);
+    }
+
+    @Test
+    void anOldClusterIsNotTakenForARestoredOne() {
+        long next = ProducerIdRange.next(cluster("c", 1_000), CREATED + 10 * DECADE_MILLIS);
+
+        assertThat(ProducerIdRange.restoredStart(cluster("c", next))).isZero();
+    }
+}
