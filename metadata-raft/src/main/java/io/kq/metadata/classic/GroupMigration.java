@@ -1,6 +1,5 @@
 package io.kq.metadata.classic;
 
-import io.kq.metadata.assignor.Assignors;
 import io.kq.metadata.assignor.Shares;
 import io.kq.metadata.classic.ConsumerProtocol.MemberAssignment;
 import io.kq.metadata.classic.ConsumerProtocol.MemberSubscription;
@@ -140,14 +139,17 @@ public final class GroupMigration {
         return classic;
     }
 
-    /** A member that prefers the range assignor may rely on its co-partitioning. */
+    /**
+     * A member that prefers the range assignor may rely on its co-partitioning. Any other has no
+     * vote, so that it cannot overrule a member that names an assignor.
+     */
     static MemberInfo info(ClassicMember member, MemberSubscription subscription) {
         return new MemberInfo(
                 member.instanceId(),
                 member.clientId(),
                 member.clientHost(),
                 new Subscription(subscription.topics(), ""),
-                member.protocols().get(0).name().equals(RANGE) ? RANGE : Assignors.DEFAULT,
+                member.protocols().get(0).name().equals(RANGE) ? RANGE : "",
                 member.timeouts(),
                 member.protocols());
     }

@@ -301,6 +301,12 @@ public final class GroupDecisions {
                 });
     }
 
+    /** See {@link GroupChange#kept}. */
+    public GroupOperation<Boolean> kept(
+            String groupId, String memberId, int version, Set<TopicIdPartition> partitions) {
+        return change(groupId, change -> change.kept(memberId, version, partitions));
+    }
+
     /** Computes the target assignment that was delayed, unless another change has done so. */
     GroupOperation<Boolean> assign(String groupId) {
         return change(groupId, change -> {});

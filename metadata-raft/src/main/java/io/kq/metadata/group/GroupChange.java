@@ -185,6 +185,22 @@ public final class GroupChange {
         return this;
     }
 
+    /**
+     * Cancels the revocation of partitions that a member has not been told of (rule 6). Those that
+     * are not in its target are revoked again. Ignored unless {@code version} is its current one.
+     */
+    public GroupChange kept(String memberId, int version, Set<TopicIdPartition> partitions) {
+        GroupMember member = members.get(memberId);
+        if (member != null && member.version() == version) {
+            Map<TopicIdPartition, Integer> revoking = new HashMap<>(member.revoking());
+            revoking.keySet().removeAll(partitions);
+            Map<TopicIdPartition, Integer> assigned = member.owned();
+            assigned.keySet().removeAll(revoking.keySet());
+            members.put(memberId, member.with(member.epoch(), assigned, revoking));
+        }
+        return this;
+    }
+
     /** Topics are gone for good. */
     public GroupChange topicsGone(Set<UUID> topicIds) {
         goneTopics.addAll(topicIds);

@@ -84,19 +84,21 @@ public record MemberHeartbeat(
 
     /**
      * The same heartbeat without what Kafka does not validate, so that clients leave any value in
-     * it: the settings of a member that leaves, and a later rebalance timeout below 1.
+     * it: the settings of a member that leaves, and a later rebalance timeout below 1. In a join, a
+     * timeout of 0 counts as 1.
      */
     public MemberHeartbeat withoutUnusedFields() {
         Changes used = changes;
+        int timeoutMillis = changes.rebalanceTimeoutMillis().orElse(1);
         if (epoch == LEAVE || epoch == LEAVE_STATIC) {
             used = Changes.NONE;
-        } else if (epoch != JOIN && changes.rebalanceTimeoutMillis().orElse(1) <= 0) {
+        } else if (epoch == JOIN ? timeoutMillis == 0 : timeoutMillis <= 0) {
             used =
                     new Changes(
                             changes.topicNames(),
                             changes.topicPattern(),
                             changes.assignor(),
-                            OptionalInt.empty());
+                            epoch == JOIN ? OptionalInt.of(1) : OptionalInt.empty());
         }
         return new MemberHeartbeat(groupId, memberId, epoch, instanceId, client, used, owned);
     }
@@ -128,6 +130,18 @@ public record MemberHeartbeat(
                         changes.assignor(),
                         OptionalInt.of((int) Math.min(extended, Integer.MAX_VALUE)));
         return new MemberHeartbeat(groupId, memberId, epoch, instanceId, client, next, owned);
+    }
+
+    /** Whether it has all fields, as after an error. Its response then has the assignment. */
+    boolean isFull() {
+        return changes.rebalanceTimeoutMillis().isPresent()
+                && (changes.topicNames().isPresent() || changes.topicPattern().isPresent())
+                && owned.isPresent();
+    }
+
+    /** Whether it has that member's instance id, or none. */
+    boolean fitsInstanceOf(MemberInfo member) {
+        return instanceId.isEmpty() || instanceId.equals(member.instanceId());
     }
 
     /** The settings of a new member. One that names no assignor does not vote for any. */

@@ -1,6 +1,7 @@
 package io.kq.metadata.heartbeat;
 
 import io.kq.metadata.coordinator.CoordinatorLoop;
+import io.kq.metadata.coordinator.GroupOperation;
 import io.kq.metadata.coordinator.MemberStream;
 import io.kq.metadata.coordinator.Membership;
 import io.kq.metadata.group.GroupMember;
@@ -44,10 +45,10 @@ final class PollingMember implements MemberStream {
     /** The highest epoch that the member has sent. A lower one is a delayed request. */
     private int acknowledgedEpoch;
 
-    /** The assignment version whose release is submitted. */
+    /** The assignment version whose release or cancellation is submitted. */
     private int releasedVersion = NO_VERSION;
 
-    /** Completes when {@link #current} shows the outcome of that release, or it has failed. */
+    /** Completes when {@link #current} shows the outcome of that, or it has failed. */
     private CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
     /** The epoch of the last response. */
@@ -97,6 +98,7 @@ final class PollingMember implements MemberStream {
         assignmentInterval = Duration.ofMillis(timing.assignmentIntervalMillis());
         return whenAttached()
                 .thenCompose(ready -> update(heartbeat, timing.sessionMillis()))
+                .thenRun(this::cancelNeedlessRevocation)
                 .thenCompose(updated -> whenReleased())
                 .thenApply(ready -> reply(heartbeat, timing));
     }
@@ -163,13 +165,18 @@ final class PollingMember implements MemberStream {
         if (reportRequested) {
             throw HeartbeatErrors.fullStateRequired();
         }
-        boolean requested = heartbeat.owned().isPresent();
+        // As in Kafka, a member stays in the epoch that it knows until it has revoked.
+        if (sentEpoch == MemberHeartbeat.JOIN || !reconciliation.isRevoking(member)) {
+            sentEpoch = member.epoch();
+        }
         boolean changed =
-                requested || reconciliation.hasNews(member) || heartbeat.epoch() != member.epoch();
-        Optional<Set<TopicIdPartition>> assignment = reconciliation.send(member, requested);
+                heartbeat.owned().isPresent()
+                        || reconciliation.hasNews(member)
+                        || heartbeat.epoch() != member.epoch();
+        Optional<Set<TopicIdPartition>> assignment =
+                reconciliation.send(member, heartbeat.isFull());
         intervalMillis = timing.intervalAfter(changed ? 0 : intervalMillis);
-        sentEpoch = member.epoch();
-        return new HeartbeatReply(member.id(), member.epoch(), intervalMillis, assignment);
+        return new HeartbeatReply(member.id(), sentEpoch, intervalMillis, assignment);
     }
 
     private GroupMember member() {
@@ -181,20 +188,50 @@ final class PollingMember implements MemberStream {
     }
 
     private void releaseIfRevoked(GroupMember member) {
-        if (releasedVersion == member.version() || !reconciliation.hasRevoked(member)) {
+        if (releasedVersion != member.version() && reconciliation.hasRevoked(member)) {
+            endRevocation(
+                    member,
+                    coordinator
+                            .decisions()
+                            .released(identity.groupId(), member.id(), member.version()));
+        }
+    }
+
+    /**
+     * The target may have returned partitions to the member since it took them away, as when
+     * another member joined and left again. Kafka revokes nothing then, because it reconciles a
+     * member only in its heartbeats.
+     */
+    private synchronized void cancelNeedlessRevocation() {
+        GroupMember member = member();
+        if (releasedVersion == member.version() || member.revoking().isEmpty()) {
             return;
         }
+        Set<TopicIdPartition> kept =
+                coordinator
+                        .committed()
+                        .groupOrEmpty(identity.groupId())
+                        .ifConsumer()
+                        .map(group -> reconciliation.needlessRevocations(group, member.id()))
+                        .orElse(Set.of());
+        if (!kept.isEmpty()) {
+            endRevocation(
+                    member,
+                    coordinator
+                            .decisions()
+                            .kept(identity.groupId(), member.id(), member.version(), kept));
+        }
+    }
+
+    /** The operation must change the member's version, unless another one has. */
+    private void endRevocation(GroupMember member, GroupOperation<Boolean> operation) {
         releasedVersion = member.version();
         if (released.isDone()) {
             released = new CompletableFuture<>();
         }
         var unused =
                 coordinator
-                        .submit(
-                                coordinator
-                                        .decisions()
-                                        .released(
-                                                identity.groupId(), member.id(), member.version()))
+                        .submit(operation)
                         .whenComplete(
                                 (done, failure) -> {
                                     if (failure != null) {

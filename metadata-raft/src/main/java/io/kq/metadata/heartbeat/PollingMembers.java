@@ -1,6 +1,7 @@
 package io.kq.metadata.heartbeat;
 
 import io.kq.metadata.coordinator.CoordinatorLoop;
+import io.kq.metadata.coordinator.GroupOperation;
 import io.kq.metadata.coordinator.Membership;
 import io.kq.metadata.coordinator.ShardOperation;
 import io.kq.metadata.group.ConsumerGroup;
@@ -64,11 +65,13 @@ public final class PollingMembers {
             CoordinatorLoop coordinator, MemberHeartbeat heartbeat) {
         String memberId = heartbeat.memberId();
         PollingMember leaving = get(heartbeat);
-        return coordinator
-                .submit(
-                        coordinator
-                                .decisions()
-                                .leave(heartbeat.groupId(), Set.of(memberId), "left"))
+        CompletableFuture<?> isMember =
+                leaving == null
+                        ? read(coordinator, heartbeat).thenApply(group -> sender(group, heartbeat))
+                        : CompletableFuture.completedFuture(leaving);
+        GroupOperation<Boolean> leave =
+                coordinator.decisions().leave(heartbeat.groupId(), Set.of(memberId), "left");
+        return isMember.thenCompose(member -> coordinator.submit(leave))
                 .thenApply(
                         left -> {
                             // The coordinator fences it after this reply, which the member's next
@@ -107,15 +110,26 @@ public final class PollingMembers {
         if (known != null) {
             return CompletableFuture.completedFuture(known);
         }
-        return coordinator
-                .submit(
-                        ShardOperation.read(
-                                image -> image.groupOrEmpty(heartbeat.groupId()).consumerGroup()))
+        return read(coordinator, heartbeat)
                 .thenApply(group -> resume(coordinator, heartbeat, group, timing));
     }
 
+    private static CompletableFuture<ConsumerGroup> read(
+            CoordinatorLoop coordinator, MemberHeartbeat heartbeat) {
+        return coordinator.submit(
+                ShardOperation.read(
+                        image -> image.groupOrEmpty(heartbeat.groupId()).consumerGroup()));
+    }
+
+    private static GroupMember sender(ConsumerGroup group, MemberHeartbeat heartbeat) {
+        return group.member(heartbeat.memberId())
+                .filter(member -> heartbeat.fitsInstanceOf(member.info()))
+                .orElseThrow(() -> HeartbeatErrors.notAMember(group, heartbeat));
+    }
+
     private synchronized @Nullable PollingMember get(MemberHeartbeat heartbeat) {
-        return byMemberId.get(new Key(heartbeat.groupId(), heartbeat.memberId()));
+        PollingMember member = byMemberId.get(new Key(heartbeat.groupId(), heartbeat.memberId()));
+        return member != null && heartbeat.fitsInstanceOf(member.identity().info()) ? member : null;
     }
 
     private synchronized PollingMember resume(
@@ -127,10 +141,7 @@ public final class PollingMembers {
         if (resumedMeanwhile != null) {
             return resumedMeanwhile;
         }
-        GroupMember stored =
-                group.member(heartbeat.memberId())
-                        .orElseThrow(() -> HeartbeatErrors.notAMember(group, heartbeat));
-        return attach(coordinator, heartbeat, true, stored.info(), timing);
+        return attach(coordinator, heartbeat, true, sender(group, heartbeat).info(), timing);
     }
 
     private PollingMember attach(

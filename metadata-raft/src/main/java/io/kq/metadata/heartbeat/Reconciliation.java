@@ -1,5 +1,6 @@
 package io.kq.metadata.heartbeat;
 
+import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.protocol.TopicIdPartition;
@@ -122,12 +123,26 @@ final class Reconciliation {
      * of partitions that arrive together with one.
      */
     private Set<TopicIdPartition> retained(GroupMember member) {
-        if (held == null || member.revoking().isEmpty() || hasRevoked(member)) {
+        if (held == null || !isRevoking(member)) {
             return member.assigned().keySet();
         }
         Set<TopicIdPartition> known = new TreeSet<>(member.assigned().keySet());
         known.retainAll(held);
         return known;
+    }
+
+    /** Whether {@code member} may still consume a partition that it must give up. */
+    boolean isRevoking(GroupMember member) {
+        return !member.revoking().isEmpty() && !hasRevoked(member);
+    }
+
+    /** What the member is to give up, although its target and its last response both have it. */
+    Set<TopicIdPartition> needlessRevocations(ConsumerGroup group, String memberId) {
+        Set<TopicIdPartition> partitions = new HashSet<>();
+        group.member(memberId).ifPresent(member -> partitions.addAll(member.revoking().keySet()));
+        partitions.retainAll(group.target().of(memberId));
+        partitions.retainAll(sent == null ? Set.of() : sent);
+        return partitions;
     }
 
     /** Whether {@code member} is revoking partitions and certainly consumes none of them. */

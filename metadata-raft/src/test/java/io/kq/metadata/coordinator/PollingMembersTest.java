@@ -74,8 +74,15 @@ class PollingMembersTest {
         return send(last.memberId(), "", last.memberEpoch(), Changes.NONE, null).join();
     }
 
+    /** Returns the response with the member's assignment, also if that is unchanged. */
     private HeartbeatReply acknowledge(HeartbeatReply last) {
-        return send(last.memberId(), "", last.memberEpoch(), Changes.NONE, assigned(last)).join();
+        HeartbeatReply next =
+                send(last.memberId(), "", last.memberEpoch(), Changes.NONE, assigned(last)).join();
+        return new HeartbeatReply(
+                next.memberId(),
+                next.memberEpoch(),
+                next.intervalMillis(),
+                next.assignment().or(last::assignment));
     }
 
     private static Set<TopicIdPartition> assigned(HeartbeatReply reply) {
@@ -250,7 +257,21 @@ class PollingMembersTest {
 
         HeartbeatReply revocation = beat(staying);
         assertThat(assigned(revocation)).isEmpty();
+        assertThat(revocation.memberEpoch()).isEqualTo(staying.memberEpoch());
         assertThat(assigned(acknowledge(revocation))).containsExactly(A0);
+    }
+
+    @Test
+    void nothingIsRevokedForAMemberThatLeftBeforeTheOwnersNextHeartbeat() {
+        HeartbeatReply owner = acknowledge(join("m1"));
+        join("m2");
+        send("m2", "", MemberHeartbeat.LEAVE, Changes.NONE, null).join();
+
+        HeartbeatReply next = beat(owner);
+
+        assertThat(next.assignment()).isEmpty();
+        assertThat(next.memberEpoch()).isEqualTo(group().epoch());
+        assertThat(group().state()).isEqualTo(ConsumerGroup.State.STABLE);
     }
 
     @Test

@@ -10,8 +10,8 @@ import io.kq.metadata.heartbeat.MemberHeartbeat.Changes;
 import io.kq.metadata.heartbeat.MemberTiming;
 import io.kq.metadata.heartbeat.PollingMembers;
 import io.kq.protocol.ErrorCode;
-import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.Seeds;
 import java.time.Duration;
@@ -198,12 +198,17 @@ class PollingSimulationTest {
                 inFlight = null;
                 sendsAll = lost || response.isCompletedExceptionally();
                 if (response.isCompletedExceptionally()) {
-                    assertThat(response.handle((reply, failure) -> failure.getCause()).join())
-                            .isInstanceOfSatisfying(
-                                    RejectedException.class,
-                                    why ->
-                                            assertThat(why.code())
-                                                    .isEqualTo(ErrorCode.NOT_COORDINATOR));
+                    ErrorCode code =
+                            response.handle(
+                                            (reply, failure) ->
+                                                    RejectionCodec.fromThrowable(failure).code())
+                                    .join();
+                    if (epoch == MemberHeartbeat.LEAVE && code == ErrorCode.UNKNOWN_MEMBER) {
+                        // It has repeated a leave that had taken effect.
+                        epoch = MemberHeartbeat.JOIN;
+                    } else {
+                        assertThat(code).isEqualTo(ErrorCode.NOT_COORDINATOR);
+                    }
                 } else if (!lost) {
                     accept(response.join());
                 }
