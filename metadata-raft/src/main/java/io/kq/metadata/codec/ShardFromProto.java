@@ -215,7 +215,8 @@ final class ShardFromProto {
                 proto.getLeaderEpoch(),
                 proto.getMetadata(),
                 proto.getAtMs(),
-                OffsetAuthor.parse(proto.getAuthor()));
+                OffsetAuthor.parse(proto.getAuthor()),
+                proto.getKeptUntilMs());
     }
 
     private static TopicIdPartition partition(ByteString topicId, int partition) {

@@ -163,6 +163,8 @@ final class ShardToProto {
                                                 .setLeaderEpoch(committed.getValue().leaderEpoch())
                                                 .setMetadata(committed.getValue().metadata())
                                                 .setAuthor(committed.getValue().author().text())
+                                                .setKeptUntilMs(
+                                                        committed.getValue().keptUntilMillis())
                                                 .setAtMs(committed.getValue().atMillis())));
         return proto.build();
     }

@@ -70,14 +70,17 @@ public final class ClassicCoordinator {
      *
      * @param generation a classic member's generation, a consumer group member's epoch, or negative
      *     for a client that is not a member
+     * @param retentionMillis if positive, the offsets are kept at least this long
      */
     public CompletableFuture<CommitOutcome> commit(
             String groupId,
             MemberIdentity member,
             int generation,
-            Map<TopicIdPartition, Commit> commits) {
+            Map<TopicIdPartition, Commit> commits,
+            long retentionMillis) {
         KafkaCommit commit =
-                new KafkaCommit(loop.decisions(), groupId, member, generation, commits);
+                new KafkaCommit(
+                        loop.decisions(), groupId, member, generation, commits, retentionMillis);
         return loop.enqueued(
                 (coordinator, reply) -> {
                     var unused = coordinator.classic().heartbeat(groupId, member, generation);

@@ -41,7 +41,9 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
         ShardLimits limits = ports.decisions().limits();
         if (limits.expiresUnsubscribed().getAsBoolean()) {
             ports.offsetsRetention()
-                    .ifPresent(retention -> expireOffsets(image, retention, nowMillis));
+                    .ifPresent(
+                            retention ->
+                                    expireOffsets(image.without(expired), retention, nowMillis));
         }
         if (limits.evictsGroups().getAsBoolean()) {
             evict(image.without(expired), limits, nowMillis);
@@ -83,7 +85,9 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
     }
 
     private boolean isExpired(GroupImage group, long nowMillis) {
-        return retentionOf(group).filter(time -> group.isAbandoned(time, nowMillis)).isPresent();
+        return retentionOf(group).filter(time -> group.isAbandoned(time, nowMillis)).isPresent()
+                && group.offsets().values().stream()
+                        .allMatch(offset -> offset.keptUntilMillis() <= nowMillis);
     }
 
     /** How long the group is kept without members or commits; empty if there is no limit. */

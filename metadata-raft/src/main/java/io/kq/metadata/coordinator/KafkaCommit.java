@@ -34,18 +34,31 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
     private final MemberIdentity member;
     private final int generation;
     private final Map<TopicIdPartition, Commit> commits;
+    private final long retentionMillis;
 
     KafkaCommit(
             GroupDecisions decisions,
             String groupId,
             MemberIdentity member,
             int generation,
-            Map<TopicIdPartition, Commit> commits) {
+            Map<TopicIdPartition, Commit> commits,
+            long retentionMillis) {
+        this.retentionMillis = retentionMillis;
         this.decisions = decisions;
         this.groupId = groupId;
         this.member = member;
         this.generation = generation;
         this.commits = Map.copyOf(commits);
+    }
+
+    /** Without a retention time. */
+    KafkaCommit(
+            GroupDecisions decisions,
+            String groupId,
+            MemberIdentity member,
+            int generation,
+            Map<TopicIdPartition, Commit> commits) {
+        this(decisions, groupId, member, generation, commits, 0);
     }
 
     @Override
@@ -66,7 +79,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         Map<TopicIdPartition, RejectedException> rejected = new HashMap<>();
         commits.forEach(
                 (partition, commit) -> {
-                    CommittedOffset offset = commit.at(nowMillis);
+                    CommittedOffset offset = withRetention(commit.at(nowMillis));
                     room.take(partition, offset)
                             .ifPresentOrElse(
                                     full -> rejected.put(partition, full),
@@ -80,6 +93,14 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
             records.add(new OffsetsCommitted(groupId, accepted));
         }
         return new Decided<>(records, new CommitOutcome(GroupError.NONE, rejected));
+    }
+
+    private CommittedOffset withRetention(CommittedOffset offset) {
+        return retentionMillis > 0
+                        && Capability.OFFSET_RETENTION_TIMES.isSupportedAt(
+                                decisions.metadataVersion())
+                ? offset.keptFor(retentionMillis)
+                : offset;
     }
 
     /**

@@ -5,22 +5,24 @@ import io.kq.metadata.group.ClassicGroup;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.TopicIndex;
 import io.kq.metadata.shard.GroupImage;
+import io.kq.metadata.shard.OffsetAuthor;
 import io.kq.protocol.TopicIdPartition;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Finds the expired offsets of topics that a group with members has left (KIP-496). Pure. */
+/** Finds the expired offsets of topics that a group in use has left (KIP-496). Pure. */
 final class UnsubscribedOffsets {
 
     private UnsubscribedOffsets() {}
 
     static Set<TopicIdPartition> expired(
             GroupImage group, TopicIndex topics, Duration retention, long nowMillis) {
-        if (group.group().isEmpty() || !group.pending().isEmpty()) {
+        if (!group.group().isEmpty() && !group.pending().isEmpty()) {
             return Set.of();
         }
         Set<TopicIdPartition> old =
@@ -28,19 +30,47 @@ final class UnsubscribedOffsets {
                         .filter(
                                 one ->
                                         nowMillis - one.getValue().atMillis()
-                                                >= retention.toMillis())
+                                                        >= retention.toMillis()
+                                                && one.getValue().keptUntilMillis() <= nowMillis)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
         if (old.isEmpty()) {
             return old;
         }
-        return subscribed(group, topics)
-                .map(
+        Optional<Set<UUID>> inUse =
+                group.group().isEmpty()
+                        ? recentlyCommitted(group, old, retention, nowMillis)
+                        : subscribed(group, topics);
+        return inUse.map(
                         ids ->
                                 old.stream()
                                         .filter(one -> !ids.contains(one.topicId()))
                                         .collect(Collectors.toSet()))
                 .orElse(Set.of());
+    }
+
+    /**
+     * The topics that consumers outside the group, or a mirror, still commit to. An idle partition
+     * of such a topic keeps its offset. Empty unless the group is a classic one that has had no
+     * members for the retention.
+     */
+    private static Optional<Set<UUID>> recentlyCommitted(
+            GroupImage group, Set<TopicIdPartition> old, Duration retention, long nowMillis) {
+        if (!(group.group() instanceof ClassicGroup)
+                || nowMillis - group.changedAtMillis() < retention.toMillis()) {
+            return Optional.empty();
+        }
+        Set<UUID> ids = new HashSet<>();
+        group.pending().partitions().forEach(partition -> ids.add(partition.topicId()));
+        group.offsets()
+                .forEach(
+                        (partition, offset) -> {
+                            if (!old.contains(partition)
+                                    || offset.author() == OffsetAuthor.MIRROR) {
+                                ids.add(partition.topicId());
+                            }
+                        });
+        return Optional.of(ids);
     }
 
     /** Empty if the subscriptions are not known. */

@@ -93,6 +93,7 @@ public enum Capability {
                 + " differences that `failover` lists"),
 
     STREAMS_GROUPS(10, "[streams groups](../develop/integrations.md#streams-groups)"),
+    OFFSET_RETENTION_TIMES(10, "the retention time of OffsetCommit v2 to v4"),
     RECORDED_JOB_HOLDS(10, "recorded holds on jobs"),
     CONTROLLER_TERMS(10, "the detection of rolled-back metadata"),
     RESTORED_PRODUCERS(10, "the protection of a restored topic's producers"),

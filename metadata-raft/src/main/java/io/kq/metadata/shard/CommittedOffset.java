@@ -8,9 +8,16 @@ package io.kq.metadata.shard;
  * @param leaderEpoch the epoch of the record before the offset, or -1 if unknown
  * @param metadata the client's commit metadata, possibly empty
  * @param atMillis the wall-clock time of the commit
+ * @param keptUntilMillis it does not expire before this wall-clock time; 0 unless its client asked
+ *     for a retention time
  */
 public record CommittedOffset(
-        long offset, int leaderEpoch, String metadata, long atMillis, OffsetAuthor author) {
+        long offset,
+        int leaderEpoch,
+        String metadata,
+        long atMillis,
+        OffsetAuthor author,
+        long keptUntilMillis) {
 
     /** What Kafka's clients commit to have a partition consumed from its log start offset. */
     public static final long EARLIEST = -2;
@@ -21,9 +28,21 @@ public record CommittedOffset(
     /** The worst case: a string takes one or two bytes of heap per character. */
     private static final int CHARACTER_BYTES = 2;
 
+    /** Without a retention time of its own. */
+    public CommittedOffset(
+            long offset, int leaderEpoch, String metadata, long atMillis, OffsetAuthor author) {
+        this(offset, leaderEpoch, metadata, atMillis, author, 0);
+    }
+
     /** Without a recorded author. */
     public CommittedOffset(long offset, int leaderEpoch, String metadata, long atMillis) {
         this(offset, leaderEpoch, metadata, atMillis, OffsetAuthor.UNKNOWN);
+    }
+
+    /** The same offset, kept for at least that long after its commit. */
+    public CommittedOffset keptFor(long millis) {
+        long until = atMillis + Math.min(millis, Long.MAX_VALUE - atMillis);
+        return new CommittedOffset(offset, leaderEpoch, metadata, atMillis, author, until);
     }
 
     /** Whether it tells consumers where to start. */

@@ -228,7 +228,7 @@ final class SimulatedClient {
         send(
                 target ->
                         observed(
-                                target.commit(ClassicHistory.GROUP, self, known, commits),
+                                target.commit(ClassicHistory.GROUP, self, known, commits, 0),
                                 outcome -> history.commitAnswered(partition, outcome)),
                 onResponse,
                 retry,

@@ -112,10 +112,10 @@ class ShardCodecTest {
                     new OffsetsCommitted(
                             "g",
                             Map.of(
-                                    A0, new CommittedOffset(17, 4, "mine", 99),
+                                    A0,
+                                    new CommittedOffset(17, 4, "mine", 99).keptFor(1000),
                                     A1,
-                                            new CommittedOffset(
-                                                    0, -1, "", 0, OffsetAuthor.COORDINATOR))),
+                                    new CommittedOffset(0, -1, "", 0, OffsetAuthor.COORDINATOR))),
                     new OffsetsRemoved("g", Set.of(A1)),
                     new MemberChanged(
                             "g",

@@ -44,6 +44,7 @@ final class ClassicClient {
     String instanceId = "";
     String protocolType = "consumer";
     List<Protocol> protocols;
+    long retentionMillis;
     Timeouts timeouts = new Timeouts((int) SESSION.toMillis(), (int) REBALANCE.toMillis());
     Settings settings = new Settings(Duration.ZERO, 100);
     int version = 3;
@@ -155,7 +156,9 @@ final class ClassicClient {
     /** Does not run the loop, so that several requests can share a log entry. */
     CompletableFuture<CommitOutcome> sendCommit(TopicIdPartition partition, long offset) {
         Map<TopicIdPartition, Commit> commits = Map.of(partition, new Commit(offset, -1, ""));
-        return shard.coordinator.classic().commit("g", identity(), generation, commits);
+        return shard.coordinator
+                .classic()
+                .commit("g", identity(), generation, commits, retentionMillis);
     }
 
     MemberIdentity identity() {

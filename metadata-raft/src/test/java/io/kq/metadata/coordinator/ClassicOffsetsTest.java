@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -259,6 +260,36 @@ class ClassicOffsetsTest {
         shard.pass(SimulatedShard.RETENTION.minusMinutes(1));
 
         assertThat(shard.image.groups()).containsOnlyKeys("g");
+    }
+
+    @Test
+    void aCommitsRetentionTimeOutlastsTheClustersRetention() {
+        shard.followed = false;
+        a.retentionMillis = SimulatedShard.RETENTION.multipliedBy(2).toMillis();
+        assertThat(a.commit(1)).isEqualTo(GroupError.NONE);
+
+        shard.pass(SimulatedShard.RETENTION.multipliedBy(2).minusMinutes(1));
+        assertThat(committed(A0)).isEqualTo(1);
+        shard.pass(Duration.ofMinutes(2));
+        assertThat(shard.image.groups()).isEmpty();
+    }
+
+    @Test
+    void aGroupWithoutMembersLosesOnlyTheTopicsThatItNoLongerCommitsTo() {
+        shard.followed = false;
+        TopicIdPartition idle = new TopicIdPartition(A0.topicId(), 1);
+        TopicIdPartition left = new TopicIdPartition(new UUID(7, 7), 0);
+        shard.creates("left", new Topic(left.topicId(), 1));
+        for (TopicIdPartition partition : List.of(A0, idle, left)) {
+            var unused = a.sendCommit(partition, 1);
+        }
+        shard.pass(SimulatedShard.RETENTION.minusMinutes(1));
+        assertThat(a.commit(2)).isEqualTo(GroupError.NONE);
+        assertThat(committed(left)).isEqualTo(1);
+
+        shard.pass(Duration.ofMinutes(2));
+
+        assertThat(shard.image.groupOrEmpty("g").offsets()).containsOnlyKeys(A0, idle);
     }
 
     @Test

@@ -134,7 +134,7 @@ public final class NodeKeys {
                     "-1",
                     "A consumer group with no members and no commits for this long is deleted with"
                         + " its offsets; -1: never. In clusters created by 0.6.0 or later, so are"
-                        + " older offsets of topics that no member subscribes to. Set the same"
+                        + " older offsets of topics that a group no longer reads. Set the same"
                         + " value on all voters.");
 
     public static final ConfigKey<HostPort> ADMIN_LISTENER =

@@ -1,7 +1,5 @@
 package io.kq.broker.request.group;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.re2j.Pattern;
 import io.kq.metadata.assignor.Assignors;
 import io.kq.metadata.group.PatternSyntax;
@@ -36,7 +34,7 @@ public final class GroupLimits {
     /** Leaves room for a generated id, which is a name and a UUID. */
     private static final int MEMBER_ID_CHARS_MAX = 512;
 
-    private static final int METADATA_BYTES_MAX = 4096;
+    private static final int METADATA_CHARS_MAX = 4096;
     private static final int TOPICS_MAX = 10_000;
 
     private GroupLimits() {}
@@ -154,9 +152,10 @@ public final class GroupLimits {
     }
 
     static String commitMetadata(String metadata) {
-        if (metadata.getBytes(UTF_8).length > METADATA_BYTES_MAX) {
+        if (metadata.length() > METADATA_CHARS_MAX) {
             throw invalid(
-                    METADATA, "commit metadata must be at most " + METADATA_BYTES_MAX + " bytes");
+                    METADATA,
+                    "commit metadata must be at most " + METADATA_CHARS_MAX + " characters");
         }
         return metadata;
     }

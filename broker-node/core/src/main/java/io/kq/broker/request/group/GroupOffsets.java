@@ -146,6 +146,19 @@ public final class GroupOffsets {
     /** Commits for a member of any group type, or for a caller outside an empty group. */
     public CompletableFuture<Outcome> commitEach(
             RequestContext context, Requester requester, List<PartitionOffset> offsets) {
+        return commitEach(context, requester, offsets, 0);
+    }
+
+    /**
+     * Commits with the retention time of OffsetCommit v2 to v4.
+     *
+     * @param retentionMillis if positive, {@code offsets.retention} does not expire them earlier
+     */
+    public CompletableFuture<Outcome> commitEach(
+            RequestContext context,
+            Requester requester,
+            List<PartitionOffset> offsets,
+            long retentionMillis) {
         String groupId = requester.groupId();
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.COMMIT_OFFSETS, groupId);
         CoordinatorLoop coordinator = coordinators.requireLocal(groupId);
@@ -162,7 +175,11 @@ public final class GroupOffsets {
                 polling.effectiveEpoch(groupId, requester.member().memberId(), requester.epoch());
         return context.audited(
                 topics.change(() -> "", false),
-                () -> batch.commit(coordinator, new Requester(groupId, requester.member(), epoch)),
+                () ->
+                        batch.commit(
+                                coordinator,
+                                new Requester(groupId, requester.member(), epoch),
+                                retentionMillis),
                 Outcome::auditResults);
     }
 

@@ -53,24 +53,26 @@ final class OffsetBatch {
     }
 
     CompletableFuture<GroupOffsets.Outcome> commit(
-            CoordinatorLoop coordinator, GroupOffsets.Requester requester) {
+            CoordinatorLoop coordinator, GroupOffsets.Requester requester, long retentionMillis) {
         if (names.isEmpty()) {
             return CompletableFuture.completedFuture(
                     new GroupOffsets.Outcome(GroupError.NONE, rejected, List.of()));
         }
         return resolveNegativeOffsets()
-                .thenCompose(cleared -> commitAndClear(coordinator, requester, cleared))
+                .thenCompose(
+                        cleared -> commitAndClear(coordinator, requester, retentionMillis, cleared))
                 .thenApply(this::outcome);
     }
 
     private CompletableFuture<CommitOutcome> commitAndClear(
             CoordinatorLoop coordinator,
             GroupOffsets.Requester requester,
+            long retentionMillis,
             Set<TopicIdPartition> cleared) {
         String groupId = requester.groupId();
         return coordinator
                 .classic()
-                .commit(groupId, requester.member(), requester.epoch(), commits)
+                .commit(groupId, requester.member(), requester.epoch(), commits, retentionMillis)
                 .thenCompose(
                         result ->
                                 result.error() == GroupError.NONE && !cleared.isEmpty()

@@ -129,8 +129,11 @@ final class OffsetRemovals {
                 : List.of(new OffsetsRemoved(group.group().id(), stored));
     }
 
+    /** A pending offset counts, or it would return when its transaction commits. */
     private static Set<TopicIdPartition> stored(
             GroupImage group, Set<TopicIdPartition> partitions) {
-        return partitions.stream().filter(group.offsets()::containsKey).collect(Collectors.toSet());
+        return partitions.stream()
+                .filter(group.partitionsWithOffsets()::contains)
+                .collect(Collectors.toSet());
     }
 }

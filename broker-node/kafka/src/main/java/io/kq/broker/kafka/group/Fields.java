@@ -14,7 +14,18 @@ import org.jspecify.annotations.Nullable;
 /** Converts fields whose form differs between Kafka's messages and the request layer. */
 public final class Fields {
 
+    /** The name under which the offsets of the empty group id are stored, and listed. */
+    private static final String EMPTY_GROUP = "(empty)";
+
     private Fields() {}
+
+    /**
+     * The group that has a client's offsets. Kafka accepts the empty id for offsets, which was the
+     * default of its Java consumer up to 2.1.
+     */
+    static String groupOfOffsets(String groupId) {
+        return groupId.isEmpty() ? EMPTY_GROUP : groupId;
+    }
 
     /** The request layer has no null strings. */
     public static String orEmpty(@Nullable String text) {

@@ -76,7 +76,7 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         try {
             broker =
                     keyType == GROUP_KEY
-                            ? coordinators.find(request.context(), key)
+                            ? coordinators.find(request.context(), Fields.groupOfOffsets(key))
                             : transactionCoordinators.apply(request.context(), key);
         } catch (RejectedException rejection) {
             return failed(key, GroupErrors.of(rejection), rejection.getMessage());

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * OffsetCommit, for members of either protocol and for consumers outside a group. The retention
- * time of versions 2 to 4 is ignored: offsets live as long as their group.
+ * time of versions 2 to 4 can extend the life of offsets, but not shorten it.
  */
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData> {
 
@@ -69,10 +69,10 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData> {
         }
         GroupOffsets.Requester requester =
                 new GroupOffsets.Requester(
-                        body.groupId(),
+                        Fields.groupOfOffsets(body.groupId()),
                         Fields.member(body.memberId(), body.groupInstanceId()),
                         body.generationIdOrMemberEpoch());
-        return offsets.commitEach(request.context(), requester, commits)
+        return offsets.commitEach(request.context(), requester, commits, body.retentionTimeMs())
                 .thenApply(outcome -> Reply.of(response(topics, outcome, version)));
     }
 
@@ -119,7 +119,9 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData> {
                                         .setPartitionIndex(index)
                                         .setErrorCode(error.code()));
             }
-            response.topics().add(result);
+            if (!result.partitions().isEmpty()) {
+                response.topics().add(result);
+            }
         }
         return response;
     }

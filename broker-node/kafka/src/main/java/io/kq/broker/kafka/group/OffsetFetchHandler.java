@@ -91,7 +91,9 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
                         .map(all -> all.stream().map(sent -> topic(sent, request)).toList());
         GroupOffsets.Requester requester =
                 new GroupOffsets.Requester(
-                        group.groupId(), Fields.member(group.memberId(), ""), group.memberEpoch());
+                        Fields.groupOfOffsets(group.groupId()),
+                        Fields.member(group.memberId(), ""),
+                        group.memberEpoch());
         return offsets.fetchEach(
                         request.context(),
                         requester,

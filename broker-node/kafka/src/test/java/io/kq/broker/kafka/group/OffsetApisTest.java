@@ -83,6 +83,8 @@ class OffsetApisTest {
                                             ? Errors.UNKNOWN_TOPIC_ID
                                             : Errors.UNKNOWN_TOPIC_OR_PARTITION);
                     assertThat(wire.commit(commitRequest("", "a", 1), version))
+                            .isEqualTo(Errors.NONE);
+                    assertThat(wire.commit(commitRequest("a\nb", "a", 1), version))
                             .isEqualTo(Errors.INVALID_GROUP_ID);
                     assertThat(elsewhere.commit(commit, version)).isEqualTo(Errors.NOT_COORDINATOR);
                     assertThat(ann.commit(commit, version))
