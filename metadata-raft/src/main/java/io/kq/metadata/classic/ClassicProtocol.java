@@ -69,13 +69,16 @@ public final class ClassicProtocol {
     }
 
     private static GroupError checkSync(ClassicGroup group, SyncRequest request) {
-        GroupError error = checkHeartbeat(group, request.member(), request.generation());
+        GroupError error = checkGeneration(group, request.member(), request.generation());
+        if (error != GroupError.NONE) {
+            return error;
+        }
         Status status = group.status();
         boolean consistent =
                 !contradicts(request.protocolType(), status.protocolType())
                         && !contradicts(request.protocolName(), status.protocolName());
-        return error != GroupError.NONE || consistent
-                ? error
+        return consistent
+                ? rejectDuring(State.PREPARING_REBALANCE, group)
                 : GroupError.INCONSISTENT_GROUP_PROTOCOL;
     }
 

@@ -100,7 +100,7 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
                 .setClientId(member.client().id())
                 .setClientHost(member.client().host())
                 .setSubscribedTopicNames(List.copyOf(member.subscription().topicNames()))
-                .setSubscribedTopicRegex(Fields.orNull(member.subscription().topicPattern()))
+                .setSubscribedTopicRegex(member.subscription().topicPattern())
                 .setAssignment(assignment(member.partitions().assigned()))
                 .setTargetAssignment(assignment(member.partitions().target()))
                 .setMemberType(member.classic() ? CLASSIC_MEMBER : CONSUMER_MEMBER);

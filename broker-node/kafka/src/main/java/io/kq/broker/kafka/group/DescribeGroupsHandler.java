@@ -83,7 +83,8 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                 listing.state() == GroupState.RECONCILING
                         ? GroupState.COMPLETING_REBALANCE
                         : listing.state();
-        // As in Kafka, a group shows its protocol and its members' bytes only while it is stable.
+        // As in Kafka, a group shows its protocol and its members' metadata only while it is
+        // stable.
         boolean stable = state == GroupState.STABLE;
         DescribeGroupsResponseData.DescribedGroup result =
                 new DescribeGroupsResponseData.DescribedGroup()
@@ -98,18 +99,24 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                             .setGroupInstanceId(Fields.orNull(member.instanceId()))
                             .setClientId(member.client().id())
                             .setClientHost(member.client().host());
+            DescribedGroup.Payloads payloads = classic ? member.payloads() : encode(member);
+            shown.setMemberAssignment(payloads.assignment().toArray());
             if (stable) {
-                DescribedGroup.Payloads payloads = classic ? member.payloads() : encode(member);
-                shown.setMemberMetadata(payloads.metadata().toArray())
-                        .setMemberAssignment(payloads.assignment().toArray());
+                shown.setMemberMetadata(payloads.metadata().toArray());
             }
             result.members().add(shown);
         }
+        return withOperations(request, result);
+    }
+
+    private static DescribeGroupsResponseData.DescribedGroup withOperations(
+            KafkaRequest<DescribeGroupsRequestData> request,
+            DescribeGroupsResponseData.DescribedGroup group) {
         if (request.body().includeAuthorizedOperations()) {
-            result.setAuthorizedOperations(
-                    AuthorizedOperations.of(request.context(), Resource.group(id)));
+            group.setAuthorizedOperations(
+                    AuthorizedOperations.of(request.context(), Resource.group(group.groupId())));
         }
-        return result;
+        return group;
     }
 
     /** What a classic consumer with this member's subscription and partitions would exchange. */
@@ -133,7 +140,10 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
     }
 
     private static DescribeGroupsResponseData.DescribedGroup failed(
-            KafkaRequest<?> request, String id, Errors error, String message) {
+            KafkaRequest<DescribeGroupsRequestData> request,
+            String id,
+            Errors error,
+            String message) {
         boolean missing = error == Errors.GROUP_ID_NOT_FOUND;
         DescribeGroupsResponseData.DescribedGroup result =
                 new DescribeGroupsResponseData.DescribedGroup()
@@ -142,7 +152,7 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
         if (request.version() >= FIRST_VERSION_WITH_NOT_FOUND) {
             return result.setErrorCode(error.code()).setErrorMessage(message);
         }
-        return missing ? result : result.setErrorCode(error.code());
+        return missing ? withOperations(request, result) : result.setErrorCode(error.code());
     }
 
     private static long heapBytes(DescribeGroupsResponseData.DescribedGroup group) {

@@ -93,8 +93,21 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData> {
     @Override
     public Reply rejected(KafkaRequest<JoinGroupRequestData> request, RejectedException rejection) {
         // The id is that of a share group.
-        return rejection.code() == ErrorCode.GROUP_NOT_FOUND
-                ? request.errorReply(Errors.INCONSISTENT_GROUP_PROTOCOL, rejection.getMessage())
-                : GroupErrors.reply(request, rejection);
+        if (rejection.code() == ErrorCode.GROUP_NOT_FOUND) {
+            return request.errorReply(Errors.INCONSISTENT_GROUP_PROTOCOL, rejection.getMessage());
+        }
+        Errors error = GroupErrors.of(rejection);
+        if (error != Errors.INVALID_GROUP_ID && error != Errors.INVALID_SESSION_TIMEOUT) {
+            return GroupErrors.reply(request, rejection);
+        }
+        // Kafka repeats the member id with these errors.
+        return Reply.of(
+                new JoinGroupResponseData()
+                        .setErrorCode(error.code())
+                        .setMemberId(request.body().memberId())
+                        .setProtocolName(
+                                request.version() >= FIRST_VERSION_WITH_NULLABLE_PROTOCOL
+                                        ? null
+                                        : ""));
     }
 }

@@ -117,6 +117,7 @@ final class FetchHandler implements ApiHandler<FetchRequestData> {
         FetchResponse response =
                 new FetchResponse(
                         request.version(),
+                        Partitions.isolation(request.body().isolationLevel()),
                         operations.image(),
                         operations::storesZstd,
                         request.connection().listenerName());

@@ -3,6 +3,7 @@ package io.kq.broker.kafka.log;
 import io.kq.broker.fetch.SliceRead;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.SliceRecords;
+import io.kq.broker.partition.Isolation;
 import io.kq.broker.request.log.PartitionRef;
 import io.kq.kafka.shaded.common.Uuid;
 import io.kq.kafka.shaded.common.message.FetchResponseData;
@@ -32,6 +33,7 @@ final class FetchResponse {
     private static final int LEADER_HINT_VERSION = 16;
 
     private final short version;
+    private final Isolation isolation;
     private final MetadataImage image;
     private final Predicate<TopicImage> storesZstd;
     private final LeaderHints hints;
@@ -44,8 +46,13 @@ final class FetchResponse {
     private List<PartitionData> partitions = List.of();
 
     FetchResponse(
-            short version, MetadataImage image, Predicate<TopicImage> storesZstd, String listener) {
+            short version,
+            Isolation isolation,
+            MetadataImage image,
+            Predicate<TopicImage> storesZstd,
+            String listener) {
         this.version = version;
+        this.isolation = isolation;
         this.image = image;
         this.storesZstd = storesZstd;
         this.hints = new LeaderHints(image, listener);
@@ -63,10 +70,11 @@ final class FetchResponse {
                         .setRecords(MemoryRecords.EMPTY);
         partitionsOfTopic(ref).add(partition);
         Errors error = error(ref, read.failure());
+        partition.setAbortedTransactions(aborted(read, error));
         if (error == Errors.NONE && read.slice().sizeBytes() > 0) {
             SliceRecords records = new SliceRecords(read.slice());
             slices.add(records);
-            partition.setRecords(records).setAbortedTransactions(aborted(read));
+            partition.setRecords(records);
             return;
         }
         read.slice().close();
@@ -89,7 +97,18 @@ final class FetchResponse {
         }
     }
 
-    private static List<AbortedTransaction> aborted(SliceRead read) {
+    /** Null where Kafka has no list. It has an empty one for a partition that it does not read. */
+    private @Nullable List<AbortedTransaction> aborted(SliceRead read, Errors error) {
+        if (error != Errors.NONE) {
+            return switch (error) {
+                case UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID, TOPIC_AUTHORIZATION_FAILED ->
+                        List.of();
+                default -> null;
+            };
+        }
+        if (isolation != Isolation.READ_COMMITTED) {
+            return null;
+        }
         if (read.slice().abortedTransactions().isEmpty()) {
             return List.of();
         }
