@@ -15,7 +15,7 @@ umask 022
 
 modules=java.logging,java.management,java.naming,java.sql,java.xml
 modules+=,jdk.crypto.ec,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported
-modules+=,java.security.jgss # a mirror's Kafka client needs it for every SASL mechanism
+modules+=,java.security.jgss,jdk.security.auth,jdk.security.jgss # Kerberos; a mirror needs the first for any SASL
 programs=(bash env grep readlink sleep) # of the launcher, and of preStop in k8s/base/statefulset.yaml
 programs+=(cat chmod cp cut hostname mkdir sed tail touch) # of start scripts for Kafka's images
 

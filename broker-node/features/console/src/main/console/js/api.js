@@ -110,6 +110,13 @@ export async function signInWithPassword(user, password) {
   sessionStorage.setItem(USER, user);
 }
 
+/** Exchanges a Kerberos ticket, which the browser adds when the node asks for one, for a session. */
+export async function signInWithTicket() {
+  const { authorization } = await ask("session", { method: "POST", headers: { "Content-Type": "application/json" } });
+  signOut();
+  sessionStorage.setItem(CREDENTIALS, authorization);
+}
+
 function headers(more) {
   return signedIn() ? { ...more, Authorization: credentials() } : more;
 }

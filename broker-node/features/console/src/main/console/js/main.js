@@ -42,7 +42,7 @@ let updatedAt = Date.now();
 const app = {
   about: {
     version: "", readOnly: false, acceptsPasswords: false, acceptsTokens: false, clientCertificates: "none", certificateSubject: "",
-    singleSignOn: false, aclResourceTypes: [], aclOperations: [],
+    singleSignOn: false, acceptsTickets: false, aclResourceTypes: [], aclOperations: [],
   },
   body(call) {
     const response = responses.get(call);

@@ -1,5 +1,5 @@
 // The sign-in dialog, with the methods that the node accepts.
-import { signInWithPassword, signInWithToken } from "./api.js";
+import { signInWithPassword, signInWithTicket, signInWithToken } from "./api.js";
 import { ask, field, input, select } from "./dialog.js";
 import { h } from "./dom.js";
 import { startSingleSignOn } from "./oidc.js";
@@ -20,6 +20,7 @@ export const needsCertificate = (about) => about.clientCertificates === "require
 function methodsOf(about) {
   /** @type {[string, string][]} */
   const methods = about.singleSignOn ? [["oidc", "Single sign-on"]] : [];
+  if (about.acceptsTickets && !needsCertificate(about)) methods.push(["ticket", "Kerberos"]);
   if (about.acceptsPasswords && !needsCertificate(about)) methods.push(["password", "User name and password"]);
   if (about.acceptsTokens && !needsCertificate(about)) methods.push(["token", "JWT"]);
   return methods;
@@ -59,6 +60,7 @@ export function signIn(about, reason, succeeded) {
       !isSecureContext && warning("This connection is not encrypted. Others on the network can read your credentials."),
       methods.length > 1 && field("Method", select("method", methods)),
       methodOf(values) === "oidc" && h("p", { key: "oidc" }, "You continue at your organization's identity provider."),
+      methodOf(values) === "ticket" && h("p", { key: "ticket" }, "Your browser presents your Kerberos ticket."),
       methodOf(values) === "password" && [
         field("User name", h("input", { name: "user", required: true, autofocus: true, autocomplete: "username", spellcheck: "false" })),
         field("Password", h("input", { name: "password", type: "password", required: true, autocomplete: "current-password" })),
@@ -73,7 +75,8 @@ export function signIn(about, reason, succeeded) {
         await startSingleSignOn();
         return;
       }
-      await (methodOf(values) === "password" ? signInWithPassword(values.user, values.password) : signInWithToken(values.token));
+      if (methodOf(values) === "ticket") await signInWithTicket();
+      else await (methodOf(values) === "password" ? signInWithPassword(values.user, values.password) : signInWithToken(values.token));
       succeeded();
     },
   });

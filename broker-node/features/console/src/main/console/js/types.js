@@ -12,6 +12,7 @@
  * @property {boolean} readOnly
  * @property {boolean} acceptsPasswords
  * @property {boolean} acceptsTokens
+ * @property {boolean} acceptsTickets
  * @property {boolean} singleSignOn
  * @property {string} clientCertificates "none", "requested" or "required"
  * @property {string} certificateSubject

@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.TokenVerifier;
+import io.kq.broker.kerberos.TicketVerifiers;
 import io.kq.broker.login.Login;
 import io.kq.broker.login.OpenLogins;
 import io.kq.broker.request.AccessRecord;
@@ -28,6 +29,9 @@ final class AccessUpkeep implements AutoCloseable {
 
     /** Separate, because a slow identity provider must not keep expired streams open. */
     private final ScheduledExecutorService keysThread = Threads.scheduler("kq-token-keys");
+
+    /** Separate, because a new key must work at once, and its file may be on a hung mount. */
+    private final ScheduledExecutorService keytabThread = Threads.scheduler("kq-keytabs");
 
     AccessUpkeep(Predicate<Login> isValid, OpenLogins logins, AuditLog audit) {
         this.isValid = isValid;
@@ -59,6 +63,13 @@ final class AccessUpkeep implements AutoCloseable {
         }
     }
 
+    /** Reloads the keytabs from now on. */
+    void refresh(TicketVerifiers tickets) {
+        if (!tickets.isEmpty()) {
+            every(keytabThread, TicketVerifiers.REFRESH_INTERVAL, tickets::refresh);
+        }
+    }
+
     private static void every(ScheduledExecutorService thread, Duration interval, Runnable task) {
         var unused =
                 thread.scheduleWithFixedDelay(
@@ -78,6 +89,7 @@ final class AccessUpkeep implements AutoCloseable {
     public void close() {
         thread.shutdownNow();
         keysThread.shutdownNow();
+        keytabThread.shutdownNow();
         audit.close();
     }
 }

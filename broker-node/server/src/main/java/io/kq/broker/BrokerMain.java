@@ -11,6 +11,7 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.SettingsFile;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.config.translation.KafkaJvm;
 import io.kq.broker.config.translation.ZooKeeperBroker;
 import io.kq.broker.feature.NodeEnvironment;
 import io.kq.broker.feature.StopSequence;
@@ -150,7 +151,7 @@ public final class BrokerMain {
             err.println("warning: " + warning + " [DUPLICATE_CONFIG]");
         }
         if (arguments.mode() == Arguments.Mode.CHECK_CONFIG) {
-            ConfigSources.ofNode().translate(file, out::println);
+            ConfigSources.ofNode().translate(file, KafkaJvm.of(environment), out::println);
         }
         Settings settings = settings(file.properties(), input.overrides(), environment, err);
         if (arguments.mode() == Arguments.Mode.SHOW_CONFIG) {

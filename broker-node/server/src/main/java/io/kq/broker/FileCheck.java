@@ -4,6 +4,7 @@ import io.kq.broker.access.TokenVerifier;
 import io.kq.broker.admin.AdminServer;
 import io.kq.broker.birth.IdentityFile;
 import io.kq.broker.config.StartRefusedException;
+import io.kq.broker.kerberos.TicketVerifiers;
 import io.kq.broker.login.FirstUsers;
 import io.kq.broker.net.PortTls;
 import io.kq.runtime.Clock;
@@ -28,7 +29,7 @@ final class FileCheck {
     private FileCheck() {}
 
     /**
-     * Reads certificates, keys, tokens and the first users.
+     * Reads certificates, keys, keytabs, tokens and the first users.
      *
      * @throws StartRefusedException a person has to do something about them
      */
@@ -36,6 +37,7 @@ final class FileCheck {
         var unused = PortTls.load(config.nodeId(), config.settings(), config.access().listeners());
         FirstUsers.read(config.settings()).warnings().forEach(warnings);
         config.access().tokens().ifPresent(keys -> TokenVerifier.open(keys, Clock.system()));
+        TicketVerifiers.check(config.settings(), config.access().listeners());
         AdminServer.requireToken(config.settings());
     }
 

@@ -16,6 +16,7 @@ import io.kq.broker.feature.StopSequence.Stage;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.UserFindings;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
+import io.kq.broker.kerberos.TicketVerifiers;
 import io.kq.broker.listener.ListenerSecurity;
 import io.kq.broker.listener.SecuredListeners;
 import io.kq.broker.login.ClientAuthenticator;
@@ -59,6 +60,7 @@ final class NodeAccess {
     private final Optional<TokenVerifier> tokens;
     private final Optional<OidcClient> singleSignOn;
     private final Optional<PasswordVerifier> passwords;
+    private final TicketVerifiers tickets;
     private final Map<String, ClientAuthenticator> ofClients = new HashMap<>();
     private final ClientAuthenticator ofAdmin;
     private final Clock clock;
@@ -67,7 +69,7 @@ final class NodeAccess {
     private final QuotaGate quotaGate;
 
     /**
-     * Reads the token signing keys, if any are configured.
+     * Reads the token signing keys and the keytabs, if any are configured.
      *
      * @throws io.kq.broker.config.StartRefusedException they cannot be used
      */
@@ -98,6 +100,7 @@ final class NodeAccess {
                                         clock,
                                         RandomSource.secure()))
                         : Optional.empty();
+        tickets = TicketVerifiers.open(node.config().settings(), listeners, clock);
         for (ListenerSecurity listener : listeners.clients()) {
             ofClients.put(
                     listener.name(), authenticator(listener, trust(tls.client(listener.name()))));
@@ -126,6 +129,7 @@ final class NodeAccess {
         AccessUpkeep upkeep = new AccessUpkeep(ofAdmin::isValid, logins, audit);
         stop.add(Stage.REST, "access", upkeep);
         upkeep.refresh(verifiers(), policy.record());
+        upkeep.refresh(tickets);
         EventLoop timers = EventLoop.start("kq-quotas", environment.faults());
         // Stopped before the sockets, because its timers make them read again.
         stop.add(Stage.PARTITIONS, "quotas", timers);
@@ -142,6 +146,7 @@ final class NodeAccess {
                 tokens,
                 singleSignOn.map(OidcClient::verifier),
                 passwords,
+                tickets.of(listeners.admin()),
                 listeners.admin().logins(),
                 tls::nodeTrusts,
                 clock);
@@ -149,15 +154,31 @@ final class NodeAccess {
 
     NodeReport addFindings(NodeReport report) {
         return report.withFindings(
-                verifiers().stream()
-                        .flatMap(verifier -> verifier.problem().stream())
-                        .map(cause -> UserFindings.ofTokenKeys(report.nodeId(), cause))
+                Stream.concat(
+                                verifiers().stream()
+                                        .flatMap(verifier -> verifier.problem().stream())
+                                        .map(
+                                                cause ->
+                                                        UserFindings.ofTokenKeys(
+                                                                report.nodeId(), cause)),
+                                tickets.problems().stream()
+                                        .map(
+                                                cause ->
+                                                        UserFindings.ofKeytab(
+                                                                report.nodeId(), cause)))
                         .toList());
     }
 
     private ClientAuthenticator authenticator(
             ListenerSecurity listener, Predicate<SSLSession> trust) {
-        return new ClientAuthenticator(tokens, passwords, listener.logins(), trust, clock);
+        return new ClientAuthenticator(
+                tokens,
+                Optional.empty(),
+                passwords,
+                tickets.of(listener),
+                listener.logins(),
+                trust,
+                clock);
     }
 
     private static Predicate<SSLSession> trust(Optional<ListenerTls> tls) {

@@ -29,7 +29,8 @@ record PlannedNode(Settings settings, Optional<ZooKeeperBroker> zooKeeperBroker)
 
     /** The settings whose files {@link FileCheck#requireFiles} reads. */
     private static final Pattern FILE_SETTING =
-            Pattern.compile(".*\\.(file|location|ca)|tls\\.(listener\\.)?(cert|key)");
+            Pattern.compile(
+                    ".*\\.(file|location|ca|keytab|krb5\\.conf)|tls\\.(listener\\.)?(cert|key)");
 
     /**
      * Chooses as the image's entry point does. Blocking.

@@ -145,7 +145,11 @@ public final class ClusterImportCommand implements Callable<Integer> {
     /** Spares the caller, who is often kq's only administrator and unknown to Kafka. */
     private List<String> prune(Session session, Leftovers leftovers) {
         List<String> kept = new ArrayList<>(options.keptUsers);
-        session.settings().client().password().ifPresent(login -> kept.add(login.user()));
+        session.settings()
+                .client()
+                .password()
+                .filter(login -> login.kerberos().isEmpty())
+                .ifPresent(login -> kept.add(login.user()));
         Leftovers unwanted = leftovers.except(kept);
         List<String> names = unwanted.describe();
         names.forEach(

@@ -5,6 +5,7 @@ import io.kq.client.ClientConfig;
 import io.kq.client.ClientProperties;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.client.properties.KnownKeys;
+import io.kq.client.properties.LoginProperties;
 import io.kq.client.properties.PropertyException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,9 +108,10 @@ public record ClientSettings(ClientConfig client, String origin, ClientPropertie
     static ClientSettings resolve(GlobalOptions options, Map<String, String> given, Shell shell) {
         Map<String, String> variables = shell.terminal().environment();
         ClientProperties own = known(own(options, given), shell);
-        if (shell.dialect().isKafka()) {
+        if (shell.dialect().isKafka() || LoginProperties.selectsKerberos(own.values())) {
             own = JaasFile.complete(own, variables);
         }
+        Krb5File.select(variables);
         Profiles profiles = new Profiles(variables);
         Map<String, String> environment = new HashMap<>(variables);
         Optional<Path> file;

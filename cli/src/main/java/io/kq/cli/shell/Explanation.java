@@ -85,6 +85,9 @@ public final class Explanation {
 
     private static String credentials(RejectedException rejected) {
         String message = String.valueOf(rejected.getMessage());
+        if (message.contains("Kerberos") || message.contains("sasl.kerberos.")) {
+            return "check the Kerberos login in --command-config; klist shows your tickets";
+        }
         return message.contains("password is wrong")
                 ? "check the user name in KQ_USER and the password in KQ_PASSWORD_FILE"
                 : "set KQ_TOKEN_FILE to your token file, or KQ_TLS_CERT and KQ_TLS_KEY to your"

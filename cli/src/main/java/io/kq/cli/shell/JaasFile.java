@@ -24,23 +24,49 @@ final class JaasFile {
 
     private JaasFile() {}
 
-    /** Adds the user and password of the section {@code KafkaClient}, if the settings need them. */
+    /** Adds the login of the section {@code KafkaClient}, if the settings need one. */
     static ClientProperties complete(ClientProperties own, Map<String, String> environment) {
         Matcher option = OPTION.matcher(environment.getOrDefault("KAFKA_OPTS", ""));
         boolean usesSasl =
                 own.get("security.protocol").orElse("").toUpperCase(Locale.ROOT).startsWith("SASL");
-        if (!usesSasl || !option.matches() || LoginProperties.hasSaslCredentials(own.values())) {
+        if (!usesSasl || !option.matches() || LoginProperties.namesCredentials(own.values())) {
             return own;
         }
         AppConfigurationEntry[] modules =
                 read(Path.of(option.group(1))).getAppConfigurationEntry("KafkaClient");
+        if (modules != null && modules[0].getLoginModuleName().endsWith(".Krb5LoginModule")) {
+            return own.overriddenBy(
+                    ClientProperties.of(Map.of("sasl.jaas.config", inline(modules[0]))));
+        }
         Map<String, ?> login = modules == null ? Map.of() : modules[0].getOptions();
+        if (own.get("sasl.mechanism").orElse("").equalsIgnoreCase("GSSAPI")) {
+            throw CommandFailure.usage(
+                            "the JAAS file "
+                                    + option.group(1)
+                                    + " in KAFKA_OPTS has no Krb5LoginModule in KafkaClient")
+                    .next("correct it, or set sasl.jaas.config");
+        }
         return login.get("username") instanceof String user
                         && login.get("password") instanceof String password
                 ? own.overriddenBy(
                         ClientProperties.of(
                                 Map.of("sasl.username", user, "sasl.password", password)))
                 : own;
+    }
+
+    private static String inline(AppConfigurationEntry module) {
+        StringBuilder text = new StringBuilder(module.getLoginModuleName()).append(" required");
+        module.getOptions()
+                .forEach(
+                        (name, value) ->
+                                text.append(' ')
+                                        .append(name)
+                                        .append("=\"")
+                                        .append(
+                                                String.valueOf(value)
+                                                        .replaceAll("[\\\\\"]", "\\\\$0"))
+                                        .append('"'));
+        return text.append(';').toString();
     }
 
     private static Configuration read(Path file) {

@@ -1,5 +1,6 @@
 package io.kq.client;
 
+import io.kq.protocol.kerberos.KerberosLogin;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.protocol.scram.PasswordFile;
 import io.kq.runtime.Waits;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
  *     which brokers record in their audit log; empty for none
  * @param autoCreateTopics see {@link #withAutoCreateTopics}
  * @param password the user to log in as, instead of a token; the password file is read again when
- *     it is replaced
+ *     it is replaced. It also holds a {@linkplain #withKerberos Kerberos login}.
  */
 public record ClientConfig(
         List<String> bootstrapServers,
@@ -133,6 +134,14 @@ public record ClientConfig(
                 traceParent,
                 autoCreateTopics,
                 Optional.of(new PasswordFile(user, file)));
+    }
+
+    /**
+     * Returns a copy that logs in with Kerberos, instead of a password, when a client is opened.
+     * Without TLS, the client sends its tokens only to the local machine.
+     */
+    public ClientConfig withKerberos(KerberosLogin login) {
+        return toBuilder().kerberos(login).build();
     }
 
     /** Returns a copy whose calls belong to the span with this W3C {@code traceparent} header. */
@@ -251,6 +260,12 @@ public record ClientConfig(
         /** See {@link ClientConfig#withPassword}. */
         public Builder password(String user, Path file) {
             password = Optional.of(new PasswordFile(user, file));
+            return this;
+        }
+
+        /** See {@link ClientConfig#withKerberos}. */
+        public Builder kerberos(KerberosLogin login) {
+            password = Optional.of(PasswordFile.ofKerberos(login, false));
             return this;
         }
 

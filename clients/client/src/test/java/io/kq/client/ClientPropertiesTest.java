@@ -130,7 +130,7 @@ class ClientPropertiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "sasl.mechanism=GSSAPI, line 3: sasl.mechanism=GSSAPI is not supported",
+        "sasl.mechanism=NTLM, line 3: sasl.mechanism=NTLM is not supported",
         "sasl.mechanism=OAUTHBEARER, line 3: kq's clients do not request OAuth tokens",
         "sasl.jaas.config=x.PlainLoginModule required username=u;, line 3: sasl.jaas.config has no"
                 + " password",

@@ -14,6 +14,9 @@ public final class CallHeaders {
     /** Begins an {@link #AUTHORIZATION} with a user name and password (RFC 7617). */
     public static final String BASIC = "Basic ";
 
+    /** Begins an {@link #AUTHORIZATION} with a Kerberos token (RFC 4559). */
+    public static final String NEGOTIATE = "Negotiate ";
+
     /** Who asks, for logs and quotas; chosen by the client. */
     public static final Metadata.Key<String> CLIENT_ID = ascii("kq-client-id");
 

@@ -5,6 +5,7 @@ import static io.kq.broker.config.ConfigKey.VARIABLE_PREFIX;
 import io.kq.broker.config.Settings.Origin;
 import io.kq.broker.config.Settings.Setting;
 import io.kq.broker.config.translation.Equivalent;
+import io.kq.broker.config.translation.KafkaJvm;
 import io.kq.broker.config.translation.KafkaTranslation;
 import io.kq.broker.config.translation.NodeSettings;
 import io.kq.protocol.Suggestion;
@@ -130,10 +131,10 @@ public final class ConfigSources {
      *
      * @throws StartRefusedException after the last line, if some of Kafka's are unresolved
      */
-    public void translate(SettingsFile file, Consumer<String> lines) {
+    public void translate(SettingsFile file, KafkaJvm jvm, Consumer<String> lines) {
         KafkaTranslation translation =
                 new KafkaTranslation(
-                        file.properties(), file.asKafkaReads(), file.source(), CATALOG);
+                        file.properties(), file.asKafkaReads(), file.source(), CATALOG, jvm);
         translation.file().forEach(lines);
         List<StartRefusedException> problems =
                 translation.unresolved().stream()

@@ -8,16 +8,9 @@ import io.kq.runtime.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.NoSuchAlgorithmException;
-import java.security.URIParameter;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import javax.security.auth.login.Configuration;
 
 /**
  * Reads what is mounted into a container. Blocking.
@@ -28,9 +21,6 @@ import javax.security.auth.login.Configuration;
 public record ContainerFiles(Path root, Map<String, Path> mounts) implements ImageFiles {
 
     public static final ContainerFiles LOCAL = new ContainerFiles(Path.of("/"));
-
-    private static final String SECTION = "KafkaServer";
-    private static final String USER_OPTION = "user_";
 
     ContainerFiles(Path root) {
         this(root, Map.of());
@@ -43,7 +33,7 @@ public record ContainerFiles(Path root, Map<String, Path> mounts) implements Ima
         return new ContainerFiles(root, all);
     }
 
-    /** Where this process finds a path of the container. */
+    @Override
     public Path resolve(String path) {
         String target = mountPoint(path);
         return mounts.getOrDefault(target, root)
@@ -100,32 +90,5 @@ public record ContainerFiles(Path root, Map<String, Path> mounts) implements Ima
     @Override
     public String password(String path) throws IOException {
         return TextFile.read(resolve(path)).onlyLine("the password");
-    }
-
-    @Override
-    public Map<String, String> plainUsers(String path, String listener) throws IOException {
-        Configuration jaas;
-        try {
-            jaas =
-                    Configuration.getInstance(
-                            "JavaLoginConfig", new URIParameter(resolve(path).toUri()));
-        } catch (NoSuchAlgorithmException unreadable) {
-            throw new IOException(unreadable);
-        }
-        Map<String, String> users = new TreeMap<>();
-        Stream.of(listener.toLowerCase(Locale.ROOT) + "." + SECTION, SECTION)
-                .map(jaas::getAppConfigurationEntry)
-                .filter(Objects::nonNull)
-                .limit(1)
-                .flatMap(Stream::of)
-                .filter(module -> module.getLoginModuleName().endsWith(".PlainLoginModule"))
-                .flatMap(module -> module.getOptions().entrySet().stream())
-                .filter(option -> option.getKey().startsWith(USER_OPTION))
-                .forEach(
-                        option ->
-                                users.putIfAbsent(
-                                        option.getKey().substring(USER_OPTION.length()),
-                                        String.valueOf(option.getValue())));
-        return users;
     }
 }

@@ -10,7 +10,8 @@ public enum SaslMechanism {
     SCRAM_SHA_256,
     SCRAM_SHA_512,
     OAUTHBEARER,
-    PLAIN;
+    PLAIN,
+    GSSAPI;
 
     /** The mechanism with this {@link #saslName}; empty: there is none. */
     public static Optional<SaslMechanism> named(String saslName) {
@@ -27,7 +28,7 @@ public enum SaslMechanism {
         return switch (this) {
             case SCRAM_SHA_256 -> List.of(ScramMechanism.SCRAM_SHA_256);
             case SCRAM_SHA_512 -> List.of(ScramMechanism.SCRAM_SHA_512);
-            case OAUTHBEARER -> List.of();
+            case OAUTHBEARER, GSSAPI -> List.of();
             case PLAIN -> List.of(ScramMechanism.values());
         };
     }

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Settings of each listener's security, and the first users; part of {@link KeyCatalog#ALL}. */
 public final class SecurityKeys {
 
-    private static final String MECHANISMS = "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER";
+    private static final String MECHANISMS =
+            "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER, GSSAPI";
     private static final String PROTOCOLS = "PLAINTEXT, SSL, SASL_PLAINTEXT, SASL_SSL";
 
     public static final ConfigKey<String> DEFAULT_LISTENER_NAME =
@@ -50,8 +51,8 @@ public final class SecurityKeys {
                     "connections.max.reauth.ms",
                     ConfigType.duration(Duration.ZERO, Duration.ofDays(3650), "0 .. 3650d"),
                     "0",
-                    "How long a login with a password or token lasts; 0 for no limit. A Kafka"
-                            + " client then re-authenticates, and a gRPC stream ends.");
+                    "How long a login with a password, token or ticket lasts; 0 for no limit. A"
+                            + " Kafka client then re-authenticates, and a gRPC stream ends.");
 
     public static final ConfigKey<List<String>> CIPHER_SUITES =
             ConfigKey.absent(
@@ -179,7 +180,9 @@ public final class SecurityKeys {
 
     /** The settings that can also be given {@linkplain ConfigKey#forListener for one listener}. */
     static final List<ConfigKey<?>> PER_LISTENER =
-            Stream.concat(OF_TLS.stream(), Stream.of(SASL_MECHANISMS, MAX_REAUTH)).toList();
+            Stream.of(OF_TLS, List.of(SASL_MECHANISMS, MAX_REAUTH), KerberosKeys.OF_LISTENER)
+                    .<ConfigKey<?>>flatMap(List::stream)
+                    .toList();
 
     private static final List<ConfigKey<?>> SECRETS =
             Stream.of(PER_LISTENER, RemoteKeys.ALL, List.of(BOOTSTRAP_USERS))

@@ -32,6 +32,17 @@ public final class UserFindings {
                                 + " set auth.bootstrap.users.file on the voters and restart them"));
     }
 
+    /** A node cannot use a listener's keytab. The cluster itself is healthy. */
+    public static Finding ofKeytab(int nodeId, String cause) {
+        return Finding.of(
+                FindingKind.KEYTAB_UNUSABLE,
+                1,
+                "On node " + nodeId + ", " + cause + ".",
+                "It keeps its previous keys, unless they were removed from the keytab. Without"
+                        + " them, Kerberos logins fail there. It would not start again.",
+                "replace the keytab, and check it with klist -k");
+    }
+
     /** A node cannot load an identity provider's keys. The cluster itself is healthy. */
     public static Finding ofTokenKeys(int nodeId, String cause) {
         return Finding.of(

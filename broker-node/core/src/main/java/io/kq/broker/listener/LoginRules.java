@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * How the clients of a listener authenticate, over any protocol.
  *
- * @param lifetime of a login with a password or token; zero: no limit
+ * @param lifetime of a login with a password, token or ticket; zero: no limit
  */
 public record LoginRules(SaslRules sasl, CertificateRules certificates, Duration lifetime) {
 
@@ -16,6 +16,9 @@ public record LoginRules(SaslRules sasl, CertificateRules certificates, Duration
 
     /** Whether nobody is admitted while the cluster has no SCRAM user. */
     public boolean needsUsers() {
-        return sasl.acceptsPasswords() && !sasl.acceptsTokens() && !certificates.nameClients();
+        return sasl.acceptsPasswords()
+                && !sasl.acceptsTokens()
+                && !sasl.acceptsTickets()
+                && !certificates.nameClients();
     }
 }

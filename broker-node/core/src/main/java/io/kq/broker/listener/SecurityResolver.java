@@ -7,6 +7,7 @@ import static io.kq.broker.listener.SecuredListeners.SCHEMA_REGISTRY;
 import io.kq.broker.config.AccessKeys;
 import io.kq.broker.config.NamedListeners;
 import io.kq.broker.config.NodeKeys;
+import io.kq.broker.config.SaslMechanism;
 import io.kq.broker.config.SchemaKeys;
 import io.kq.broker.config.SecurityKeys;
 import io.kq.broker.config.SecurityProtocol;
@@ -111,7 +112,7 @@ final class SecurityResolver {
         ListenerSettings listener = new ListenerSettings(settings, name);
         SecurityProtocol protocol = protocols.get(name);
         if (protocol != null) {
-            return mapped(listener, protocol);
+            return mapped(listener, protocol, sasl(listener, protocol));
         }
         if (!hasNodeTls && nodeDemand != Demand.NONE) {
             throw config(
@@ -131,8 +132,8 @@ final class SecurityResolver {
         return security;
     }
 
-    private ListenerSecurity mapped(ListenerSettings listener, SecurityProtocol protocol) {
-        SaslRules sasl = protocol.hasSasl() ? sasl(listener, protocol) : SaslRules.NONE;
+    private ListenerSecurity mapped(
+            ListenerSettings listener, SecurityProtocol protocol, SaslRules sasl) {
         if (!protocol.hasTls()) {
             return withoutTls(listener, sasl, Demand.NONE);
         }
@@ -195,6 +196,9 @@ final class SecurityResolver {
     }
 
     private SaslRules sasl(ListenerSettings listener, SecurityProtocol protocol) {
+        if (!protocol.hasSasl()) {
+            return SaslRules.NONE;
+        }
         SaslRules sasl =
                 listener.find(SecurityKeys.SASL_MECHANISMS).map(SaslRules::of).orElse(nodeSasl);
         if (!sasl.isEnabled()) {
@@ -211,16 +215,18 @@ final class SecurityResolver {
                             + " OAUTHBEARER, but there are no keys to verify tokens with",
                     "set auth.jwks.url or auth.jwks.file, auth.jwt.issuer and auth.jwt.audience");
         }
-        return sasl;
+        return sasl.mechanisms().contains(SaslMechanism.GSSAPI)
+                ? sasl.with(KerberosRules.of(listener))
+                : sasl;
     }
 
     private ListenerSecurity registry(List<ListenerSecurity> clients) {
         ListenerSettings listener = new ListenerSettings(settings, SCHEMA_REGISTRY);
         SecurityProtocol protocol = protocols.get(SCHEMA_REGISTRY);
         if (protocol != null) {
-            return mapped(listener, protocol);
+            return mapped(listener, protocol, sasl(listener, protocol).onHttp(listener));
         }
-        SaslRules sasl = saslOfAny(clients);
+        SaslRules sasl = saslOfAny(clients).onHttp(listener);
         boolean certificatesName =
                 listener.own(SecurityKeys.CLIENT_AUTH).isPresent()
                         || hasOwnPrincipals(SCHEMA_REGISTRY)
@@ -245,7 +251,7 @@ final class SecurityResolver {
         if (protocol == null) {
             List<ListenerSecurity> others = new ArrayList<>(clients);
             registry.filter(one -> protocols.containsKey(SCHEMA_REGISTRY)).ifPresent(others::add);
-            SaslRules sasl = saslOfAny(others);
+            SaslRules sasl = saslOfAny(others).onHttp(listener);
             Optional<CertificateNaming> naming =
                     others.stream()
                             .map(one -> one.logins().certificates())
@@ -275,7 +281,7 @@ final class SecurityResolver {
                         .map(SecurityResolver::demand)
                         .orElse(nodeDemand);
         return onAdminPort(
-                protocol.hasSasl() ? sasl(listener, protocol) : SaslRules.NONE,
+                sasl(listener, protocol).onHttp(listener),
                 hasTls ? demand : Demand.NONE,
                 protocol.hasSasl()
                         ? Optional.empty()

@@ -4,6 +4,7 @@ import static io.kq.broker.config.StartRefusedException.config;
 
 import io.kq.broker.config.AccessKeys;
 import io.kq.broker.config.ConfigKey;
+import io.kq.broker.config.KerberosKeys;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.SecurityKeys;
 import io.kq.broker.config.SecurityProtocol;
@@ -78,6 +79,11 @@ final class UnusedSettings {
                                 : "remove it, or give " + name + " SSL or SASL_SSL in " + MAP);
             }
         }
+        for (ConfigKey<?> key : KerberosKeys.OF_LISTENER) {
+            if (!listener.logins().sasl().acceptsTickets() && isSet(key.forListener(name))) {
+                throw withoutKerberos(key.forListener(name), name + " does not offer");
+            }
+        }
         ConfigKey<?> mechanisms = SecurityKeys.SASL_MECHANISMS.forListener(name);
         if (isSet(mechanisms) && !isSasl(listener)) {
             throw config(
@@ -111,6 +117,17 @@ final class UnusedSettings {
                     "sasl.enabled.mechanisms is set, but there is no SASL listener",
                     "remove it, or give a listener SASL_SSL or SASL_PLAINTEXT in " + MAP);
         }
+        if (isSet(KerberosKeys.KEYTAB)
+                && listeners.stream().noneMatch(one -> one.logins().sasl().acceptsTickets())) {
+            throw withoutKerberos(KerberosKeys.KEYTAB, "no listener offers");
+        }
+    }
+
+    private static RuntimeException withoutKerberos(ConfigKey<?> key, String lack) {
+        return config(
+                "INVALID_CONFIG",
+                key.name() + " is set, but " + lack + " GSSAPI",
+                "remove it, or add GSSAPI to sasl.enabled.mechanisms of a SASL listener");
     }
 
     private static RuntimeException withoutTls(ConfigKey<?> key) {

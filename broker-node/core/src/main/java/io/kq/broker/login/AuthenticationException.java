@@ -13,8 +13,14 @@ public final class AuthenticationException extends Exception {
     public enum Means {
         TOKEN,
         PASSWORD,
+        TICKET,
         CERTIFICATE,
-        NONE
+        NONE;
+
+        /** As messages and the metric name it. */
+        public String noun() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
     private final Means means;
@@ -25,7 +31,7 @@ public final class AuthenticationException extends Exception {
         this(means, new RejectedException(ErrorCode.UNAUTHENTICATED, message));
     }
 
-    AuthenticationException(Means means, RejectedException rejection) {
+    public AuthenticationException(Means means, RejectedException rejection) {
         super(rejection.getMessage(), rejection, false, false);
         this.means = means;
         this.rejection = rejection;
@@ -33,7 +39,7 @@ public final class AuthenticationException extends Exception {
 
     /** The credential that failed, as the metric names it. */
     public String means() {
-        return means.name().toLowerCase(Locale.ROOT);
+        return means.noun();
     }
 
     /** UNAUTHENTICATED, or a retriable error if the credential has not been checked. */

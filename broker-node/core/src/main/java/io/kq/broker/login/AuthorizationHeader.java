@@ -8,6 +8,7 @@ import io.kq.broker.login.AuthenticationException.Means;
 import io.kq.protocol.rpc.CallHeaders;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,28 @@ public record AuthorizationHeader(ClientAuthenticator authenticator) {
     public Optional<Identity> identify(
             @Nullable String header, Supplier<String> address, @Nullable LoginPauses pauses)
             throws AuthenticationException {
+        return identify(header, address, pauses, reply -> {});
+    }
+
+    /**
+     * The same over HTTP.
+     *
+     * @param reply takes the {@code WWW-Authenticate} header with which the node proves itself to a
+     *     Kerberos client
+     */
+    public Optional<Identity> identify(
+            @Nullable String header,
+            Supplier<String> address,
+            @Nullable LoginPauses pauses,
+            Consumer<String> reply)
+            throws AuthenticationException {
+        if (header != null && isTicket(header)) {
+            return Optional.of(
+                    authenticator.byTicket(
+                            ticket(header),
+                            pauses,
+                            token -> reply.accept(CallHeaders.NEGOTIATE + token)));
+        }
         if (header != null && authenticator.acceptsIdTokens() && has(header, OidcClient.SCHEME)) {
             return Optional.of(authenticator.byIdToken(value(header, OidcClient.SCHEME)));
         }
@@ -38,6 +61,21 @@ public record AuthorizationHeader(ClientAuthenticator authenticator) {
             return Optional.of(authenticator.byToken(value(header, CallHeaders.BEARER), pauses));
         }
         return Optional.empty();
+    }
+
+    /** Whether {@link #identify} would take the header for a Kerberos token, which works once. */
+    public boolean isTicket(String header) {
+        return authenticator.acceptsTickets() && has(header, CallHeaders.NEGOTIATE);
+    }
+
+    private static byte[] ticket(String header) throws AuthenticationException {
+        try {
+            return Base64.getDecoder().decode(value(header, CallHeaders.NEGOTIATE));
+        } catch (IllegalArgumentException e) {
+            throw new AuthenticationException(
+                    Means.TICKET,
+                    "The 'authorization' header is not of the form 'Negotiate <base64 token>'.");
+        }
     }
 
     private static boolean has(String header, String scheme) {

@@ -4,6 +4,7 @@ import io.kq.broker.access.CallerName;
 import io.kq.broker.access.LoginPauses;
 import io.kq.broker.access.TokenVerifier;
 import io.kq.broker.access.VerifiedToken;
+import io.kq.broker.kerberos.TicketVerifier;
 import io.kq.broker.listener.CertificateNaming;
 import io.kq.broker.listener.LoginRules;
 import io.kq.broker.login.AuthenticationException.Means;
@@ -15,9 +16,12 @@ import io.kq.protocol.scram.ScramCredential;
 import io.kq.protocol.scram.ScramMechanism;
 import io.kq.runtime.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +37,7 @@ public final class ClientAuthenticator {
     private final Optional<TokenVerifier> tokens;
     private final Optional<TokenVerifier> idTokens;
     private final Optional<PasswordVerifier> passwords;
+    private final Optional<TicketVerifier> tickets;
     private final LoginRules rules;
     private final Predicate<SSLSession> trust;
     private final Clock clock;
@@ -48,20 +53,26 @@ public final class ClientAuthenticator {
             LoginRules rules,
             Predicate<SSLSession> trust,
             Clock clock) {
-        this(tokens, Optional.empty(), passwords, rules, trust, clock);
+        this(tokens, Optional.empty(), passwords, Optional.empty(), rules, trust, clock);
     }
 
-    /** With {@code idTokens}, it also accepts a single sign-on, and admits nobody anonymously. */
+    /**
+     * With {@code idTokens}, it also accepts a single sign-on, and admits nobody anonymously.
+     *
+     * @param tickets the listener's own, if it offers GSSAPI
+     */
     public ClientAuthenticator(
             Optional<TokenVerifier> tokens,
             Optional<TokenVerifier> idTokens,
             Optional<PasswordVerifier> passwords,
+            Optional<TicketVerifier> tickets,
             LoginRules rules,
             Predicate<SSLSession> trust,
             Clock clock) {
         this.tokens = tokens;
         this.idTokens = idTokens;
         this.passwords = passwords;
+        this.tickets = tickets;
         this.rules = rules;
         this.trust = trust;
         this.clock = clock;
@@ -81,6 +92,15 @@ public final class ClientAuthenticator {
 
     public boolean acceptsPasswords() {
         return rules.sasl().acceptsPasswords();
+    }
+
+    public boolean acceptsTickets() {
+        return rules.sasl().acceptsTickets();
+    }
+
+    /** Requires {@link #acceptsTickets}. */
+    public TicketVerifier tickets() {
+        return tickets.orElseThrow();
     }
 
     /** A client that sent neither a token nor a password: its certificate names it, if any. */
@@ -141,12 +161,15 @@ public final class ClientAuthenticator {
         if (!rules.sasl().isEnabled()) {
             return acceptsIdTokens() ? "use single sign-on" : "present a client certificate";
         }
-        String token = "send a token as 'authorization: Bearer <token>'";
-        String password = "log in with a user name and password";
-        if (acceptsTokens() && acceptsPasswords()) {
-            return token + ", or " + password;
+        List<String> ways = new ArrayList<>();
+        if (acceptsTokens()) {
+            ways.add("send a token as 'authorization: Bearer <token>'");
         }
-        return acceptsTokens() ? token : password;
+        if (acceptsPasswords()) {
+            ways.add("log in with a user name and password");
+        }
+        tickets.ifPresent(verifier -> ways.add(verifier.hint()));
+        return String.join(", or ", ways);
     }
 
     /**
@@ -159,7 +182,8 @@ public final class ClientAuthenticator {
         TokenVerifier verifier = tokens.orElseThrow();
         try {
             VerifiedToken token =
-                    verifier.known(text).orElseGet(() -> verify(verifier, text, pauses));
+                    verifier.known(text)
+                            .orElseGet(() -> paced(() -> verifier.verify(text), pauses));
             return Identity.of(token, new Login.Token(text, token.endsAtMillis()));
         } catch (RejectedException rejection) {
             throw new AuthenticationException(Means.TOKEN, rejection);
@@ -177,19 +201,48 @@ public final class ClientAuthenticator {
         }
     }
 
-    private VerifiedToken verify(
-            TokenVerifier verifier, String text, @Nullable LoginPauses pauses) {
+    /** A client that sent a Kerberos token in a header. Requires {@link #acceptsTickets}. */
+    Identity byTicket(byte[] token, @Nullable LoginPauses pauses, Consumer<String> reply)
+            throws AuthenticationException {
+        try {
+            TicketVerifier.Accepted accepted = paced(() -> tickets().accept(token), pauses);
+            Identity identity = byVerifiedPrincipal(accepted.principal());
+            accepted.reply().ifPresent(reply);
+            return identity;
+        } catch (RejectedException rejection) {
+            throw new AuthenticationException(Means.TICKET, rejection);
+        }
+    }
+
+    /** A client whose Kerberos ticket the listener's {@link #tickets} have already accepted. */
+    public Identity byVerifiedPrincipal(String principal) throws AuthenticationException {
+        Optional<Principal> user;
+        try {
+            user = CallerName.of(tickets().userOf(principal));
+        } catch (RejectedException unnamed) {
+            throw new AuthenticationException(Means.TICKET, unnamed);
+        }
+        if (user.isEmpty()) {
+            throw new AuthenticationException(
+                    Means.TICKET,
+                    "sasl.kerberos.principal.to.local.rules gives the client's principal a name"
+                            + " that is empty, reserved or too long.");
+        }
+        return Identity.of(user.get(), new Login.Ticket(principal));
+    }
+
+    private <T> T paced(Supplier<T> verification, @Nullable LoginPauses pauses) {
         if (pauses == null) {
-            return verifier.verify(text);
+            return verification.get();
         }
         Duration pause = pauses.left(clock.nanoTime());
         if (pause.toMillis() > 0) {
             throw retryAfter("Too many invalid tokens on this connection", pause);
         }
         try {
-            VerifiedToken token = verifier.verify(text);
+            T verified = verification.get();
             pauses.succeeded();
-            return token;
+            return verified;
         } catch (RejectedException rejection) {
             pauses.failed(clock.nanoTime());
             throw rejection;
@@ -261,7 +314,9 @@ public final class ClientAuthenticator {
         if (login instanceof Login.IdToken id) {
             return idTokens.orElseThrow().holds(id.token().text());
         }
-        Login.Password password = (Login.Password) login;
-        return passwords.orElseThrow().isCurrent(password.user(), password.credential());
+        if (login instanceof Login.Password password) {
+            return passwords.orElseThrow().isCurrent(password.user(), password.credential());
+        }
+        return login instanceof Login.Ticket;
     }
 }

@@ -1,9 +1,10 @@
 /**
- * Authenticates clients by certificate, token or password, for every protocol. Entry types: {@link
- * io.kq.broker.login.ClientAuthenticator}, and {@link io.kq.broker.login.OpenLogins}, which ends
- * streams and connections whose credentials are no longer valid. Any thread; only {@link
- * io.kq.broker.login.FirstUsers} blocks. May call {@code broker.access}, {@code broker.config},
- * {@code broker.listener}, {@code protocol} and {@code runtime}.
+ * Authenticates clients by certificate, token, password or Kerberos ticket, for every protocol.
+ * Entry types: {@link io.kq.broker.login.ClientAuthenticator}, and {@link
+ * io.kq.broker.login.OpenLogins}, which ends streams and connections whose credentials are no
+ * longer valid. Any thread; only {@link io.kq.broker.login.FirstUsers} blocks. May call {@code
+ * broker.access}, {@code broker.config}, {@code broker.kerberos}, {@code broker.listener}, {@code
+ * protocol} and {@code runtime}.
  */
 @NullMarked
 package io.kq.broker.login;

@@ -2,6 +2,7 @@ package io.kq.broker.config;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kq.broker.config.translation.KafkaJvm;
 import io.kq.runtime.text.InputException;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,13 @@ import java.util.Map;
 record Translated(List<String> lines, String errors) {
 
     static Translated of(String text) throws InputException {
+        return of(text, KafkaJvm.UNKNOWN);
+    }
+
+    static Translated of(String text, KafkaJvm jvm) throws InputException {
         List<String> lines = new ArrayList<>();
         try {
-            ConfigSources.ofNode().translate(parse(text), lines::add);
+            ConfigSources.ofNode().translate(parse(text), jvm, lines::add);
             return new Translated(lines, "");
         } catch (StartRefusedException refused) {
             return new Translated(lines, refused.forPeople());

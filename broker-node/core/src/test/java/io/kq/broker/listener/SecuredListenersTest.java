@@ -128,7 +128,7 @@ class SecuredListenersTest {
                 "map=CLIENT:PLAINTEXT,B:SSL | set listener.name.b.ssl.keystore.location",
                 "map=CLIENT:PLAINTEXT,B:SASL_PLAINTEXT | listener.name.b.sasl.enabled.mechanisms",
                 "map=CLIENT:PLAINTEXT,B:PLAINTEXT,ADMIN_HTTP:SSL | admin.listener has TLS exactly",
-                "map=CLIENT:PLAINTEXT,B:SASL_PLAINTEXT sasl.enabled.mechanisms=GSSAPI | 'GSSAPI'",
+                "map=CLIENT:PLAINTEXT,B:SASL_PLAINTEXT sasl.enabled.mechanisms=NTLM | 'NTLM'",
                 "map=CLIENT:PLAINTEXT,B:SASL_PLAINTEXT sasl.enabled.mechanisms=OAUTHBEARER"
                         + " | auth.jwks.url",
                 "map=CLIENT:PLAINTEXT,B:SSL ssl.keystore.location=s ssl.client.auth=required"

@@ -20,8 +20,8 @@ final class AccessMetrics {
                 .register(registry);
         meters.counters(
                 "kq_access_unauthenticated_total",
-                "Calls that failed authentication, by method (token, password, certificate, none);"
-                        + " absent until the first failure",
+                "Calls that failed authentication, by method (token, password, ticket, certificate,"
+                        + " none); absent until the first failure",
                 () -> rows("means", refusals.unauthenticated()));
         meters.counters(
                 "kq_access_denied_total",

@@ -25,6 +25,7 @@ public final class KnownKeys {
                     ssl.key.password ssl.endpoint.identification.algorithm
                     ssl.engine.factory.class sasl.mechanism sasl.jaas.config sasl.username
                     sasl.password sasl.oauthbearer.token.endpoint.url
+                    sasl.kerberos.service.name sasl.kerberos.keytab sasl.kerberos.principal
                     """);
 
     private static final Set<String> CONNECTION_IGNORED =

@@ -1,5 +1,6 @@
 package io.kq.client.properties;
 
+import io.kq.protocol.kerberos.KerberosLogin;
 import io.kq.protocol.scram.PasswordFile;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The credentials in kq's {@code auth.*} or Kafka's {@code sasl.*} properties; the former override.
- * gRPC has no SASL exchange: the user and password of PLAIN and SCRAM go in a header.
+ * gRPC has no SASL exchange: the user and password of PLAIN and SCRAM go in a header, as does a
+ * Kerberos token.
  */
 public record LoginProperties(Optional<Path> token, Optional<PasswordFile> password) {
 
@@ -27,12 +29,12 @@ public record LoginProperties(Optional<Path> token, Optional<PasswordFile> passw
             Set.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
 
     private static final String ALTERNATIVES =
-            "use PLAIN or SCRAM, a token in " + TOKEN_FILE + ", or a client certificate";
+            "use PLAIN, SCRAM or GSSAPI, a token in " + TOKEN_FILE + ", or a client certificate";
 
     private static final LoginProperties NONE =
             new LoginProperties(Optional.empty(), Optional.empty());
 
-    /** Translates them; no file is opened yet. */
+    /** Translates them; no file but the JVM's JAAS file is opened yet. */
     public static LoginProperties of(PropertyValues values) {
         if (values.has(TOKEN_FILE) || values.has(PASSWORD_FILE)) {
             return ofFiles(values);
@@ -51,7 +53,26 @@ public record LoginProperties(Optional<Path> token, Optional<PasswordFile> passw
     /** Whether the properties select SASL and give it credentials. */
     public static boolean hasSaslCredentials(PropertyValues values) {
         return SecurityProtocol.of(values).usesSasl()
-                && Stream.of(JAAS, SASL_PASSWORD, ENDPOINT).anyMatch(values::has);
+                && (namesCredentials(values) || isKerberos(values.text(MECHANISM)));
+    }
+
+    /** Whether the properties have SASL credentials, besides which no JAAS file is read. */
+    public static boolean namesCredentials(PropertyValues values) {
+        return Stream.of(JAAS, SASL_PASSWORD, ENDPOINT, KerberosProperties.KEYTAB)
+                .anyMatch(values::has);
+    }
+
+    /** Whether they select Kerberos: by name, or as Kafka's default beside one of its settings. */
+    public static boolean selectsKerberos(PropertyValues values) {
+        return values.has(MECHANISM)
+                ? isKerberos(values.text(MECHANISM))
+                : !values.has(SASL_PASSWORD)
+                        && Stream.of(KerberosProperties.SERVICE, KerberosProperties.KEYTAB)
+                                .anyMatch(values::has);
+    }
+
+    private static boolean isKerberos(Optional<String> mechanism) {
+        return mechanism.filter(KerberosProperties.MECHANISM::equalsIgnoreCase).isPresent();
     }
 
     /** Says if SASL settings go unused, or protect less than they do in Kafka's clients. */
@@ -105,12 +126,15 @@ public record LoginProperties(Optional<Path> token, Optional<PasswordFile> passw
         if (mechanism.equals("OAUTHBEARER")) {
             return ofOauth(values);
         }
-        if (!PASSWORD_MECHANISMS.contains(mechanism)) {
+        if (!PASSWORD_MECHANISMS.contains(mechanism) && !selectsKerberos(values)) {
             throw values.unsupported(
                     MECHANISM, MECHANISM + "=" + mechanism + " is not supported", ALTERNATIVES);
         }
         if (values.has(JAAS)) {
             return ofJaas(values);
+        }
+        if (selectsKerberos(values)) {
+            return kerberos(values, KerberosProperties.withoutJaas(values));
         }
         if (!values.has(SASL_USER) || !values.has(SASL_PASSWORD)) {
             throw values.invalid(
@@ -145,6 +169,24 @@ public record LoginProperties(Optional<Path> token, Optional<PasswordFile> passw
         } catch (IllegalArgumentException e) {
             throw values.invalid(JAAS, JAAS + ": " + e.getMessage(), form);
         }
+        boolean isKerberosModule = jaas.module().equals(KerberosProperties.MODULE);
+        if (values.has(MECHANISM) && isKerberos(values.text(MECHANISM)) != isKerberosModule) {
+            throw values.unsupported(
+                    JAAS,
+                    JAAS
+                            + ": "
+                            + jaas
+                            + " is not supported with "
+                            + MECHANISM
+                            + "="
+                            + values.text(MECHANISM).orElseThrow(),
+                    "GSSAPI needs "
+                            + KerberosProperties.MODULE
+                            + ", and no other mechanism can use it");
+        }
+        if (isKerberosModule) {
+            return kerberos(values, KerberosProperties.ofOptions(values, JAAS, jaas.options()));
+        }
         if (!Set.of("PlainLoginModule", "ScramLoginModule").contains(jaas.module())) {
             throw values.unsupported(JAAS, JAAS + ": " + jaas + " is not supported", ALTERNATIVES);
         }
@@ -158,6 +200,12 @@ public record LoginProperties(Optional<Path> token, Optional<PasswordFile> passw
                     JAAS, JAAS + " has no " + (user.isEmpty() ? "username" : "password"), form);
         }
         return password(values, JAAS, user, Path.of(JAAS), Optional.of(password));
+    }
+
+    private static LoginProperties kerberos(PropertyValues values, KerberosLogin login) {
+        boolean plaintext = SecurityProtocol.of(values) == SecurityProtocol.SASL_PLAINTEXT;
+        return new LoginProperties(
+                Optional.empty(), Optional.of(PasswordFile.ofKerberos(login, plaintext)));
     }
 
     private static LoginProperties password(

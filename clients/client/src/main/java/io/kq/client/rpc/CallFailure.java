@@ -78,6 +78,11 @@ public record CallFailure(RejectedException rejection, boolean answered) {
         if (trailers != null && trailers.containsKey(CallHeaders.REASON)) {
             return new CallFailure(RejectionCodec.fromStatus(status, trailers), true);
         }
+        if (status.getCode() == Status.Code.UNAUTHENTICATED
+                && status.getCause() instanceof RejectedException noTicket) {
+            // The client had no Kerberos ticket for the call. The connection is not at fault.
+            return new CallFailure(noTicket, true);
+        }
         if (isNoGrpc(status)) {
             // A proxy may have forwarded the request, whatever it answers (RFC 9110, 15.6).
             return unreached(whyNoGrpc(status), !connected);

@@ -1,5 +1,6 @@
 package io.kq.client.rpc;
 
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.kq.client.metadata.NodeAddress;
@@ -25,6 +26,7 @@ public final class NodeChannels {
         this.clientId = clientId;
         this.traceParent = traceParent;
         this.credentials = credentials;
+        credentials.tickets().ifPresent(tickets -> tickets.keepRenewed(loop));
     }
 
     /** The channel to a node; connects with the first call. */
@@ -39,6 +41,11 @@ public final class NodeChannels {
         traceParent.ifPresent(span -> headers.put(CallHeaders.TRACE_PARENT, span));
         credentials.sign(headers, address);
         return headers;
+    }
+
+    /** The options of a call to a node, with what {@link #headers} cannot say at once. */
+    CallOptions options(NodeAddress address, CallOptions base) {
+        return credentials.sign(base, address);
     }
 
     /** See {@link SocketThread#heard}. */

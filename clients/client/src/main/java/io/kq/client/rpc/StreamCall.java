@@ -56,7 +56,7 @@ public final class StreamCall<Q, A> {
         this.address = address;
         this.events = events;
         this.channel = channels.channel(address);
-        this.call = channel.newCall(method, CallOptions.DEFAULT);
+        this.call = channel.newCall(method, channels.options(address, CallOptions.DEFAULT));
         this.unary = method.getType() == MethodDescriptor.MethodType.UNARY;
     }
 

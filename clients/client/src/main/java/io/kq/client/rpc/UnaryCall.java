@@ -168,7 +168,7 @@ final class UnaryCall<Q, A> {
         ManagedChannel channel = calls.channels().channel(address);
         CallOptions options =
                 baseOptions.withDeadlineAfter(attemptMax().toNanos(), TimeUnit.NANOSECONDS);
-        ClientCall<Q, A> call = channel.newCall(method, options);
+        ClientCall<Q, A> call = channel.newCall(method, calls.channels().options(address, options));
         Attempt listener = new Attempt(address, channel, call);
         call.start(listener, calls.headers(address, requestId));
         call.request(2);

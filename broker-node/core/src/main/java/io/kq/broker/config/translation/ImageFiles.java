@@ -1,7 +1,7 @@
 package io.kq.broker.config.translation;
 
 import java.io.IOException;
-import java.util.Map;
+import java.nio.file.Path;
 
 /** The files of a container, to which the variables of Kafka's images refer. */
 public interface ImageFiles {
@@ -16,6 +16,6 @@ public interface ImageFiles {
     /** The content of a file that holds one password. */
     String password(String path) throws IOException;
 
-    /** The passwords of SASL/PLAIN that a JAAS file gives a listener, by user. */
-    Map<String, String> plainUsers(String path, String listener) throws IOException;
+    /** Where this process finds a path of the container. */
+    Path resolve(String path);
 }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Finds key stores, their passwords and the users where Kafka's images keep them. */
 final class ImageSecrets {
@@ -30,18 +29,32 @@ final class ImageSecrets {
      */
     private static final String SCRAM_USERS = "/tmp/kq-scram-users";
 
-    private static final Pattern JAAS_FILE =
-            Pattern.compile("-Djava\\.security\\.auth\\.login\\.config==?([^\\s\"']+)");
-
     private final ImageLines lines;
     private final ImageFiles files;
     private final List<KafkaListener> listeners;
+    private final Optional<Property> options;
     private final Map<Property, Map<String, String>> usersBySource = new LinkedHashMap<>();
 
     ImageSecrets(ImageLines lines, ImageFiles files) {
         this.lines = lines;
         this.files = files;
         this.listeners = new KafkaListeners(lines.file()).clients();
+        this.options = lines.take("opts");
+    }
+
+    /** Bitnami's image puts its own JAAS file last, where it wins. */
+    KafkaJvm jvm() {
+        String own = options.map(Property::value).orElse("");
+        return new KafkaJvm(
+                own
+                        + bitnamiJaasFile()
+                                .map(path -> " -D" + KafkaJvm.JAAS_FILE + "=" + path)
+                                .orElse(""),
+                files::resolve);
+    }
+
+    private Optional<String> bitnamiJaasFile() {
+        return BITNAMI_JAAS_FILES.stream().filter(files::exists).findFirst();
     }
 
     void run() {
@@ -216,27 +229,16 @@ final class ImageSecrets {
         }
     }
 
-    /** Its value is the path. Bitnami's image puts its own option last, where it wins. */
+    /** Its value is the path. */
     private Optional<Property> jaasFile() {
-        Optional<Property> named =
-                lines.take("opts")
-                        .flatMap(
-                                line ->
-                                        JAAS_FILE
-                                                .matcher(line.value())
-                                                .results()
-                                                .map(path -> source(line.place(), path.group(1)))
-                                                .reduce((earlier, later) -> later));
-        return BITNAMI_JAAS_FILES.stream()
-                .filter(files::exists)
-                .findFirst()
-                .map(path -> source(path, path))
-                .or(() -> named);
+        Optional<String> place = bitnamiJaasFile().or(() -> options.map(Property::place));
+        return jvm().property(KafkaJvm.JAAS_FILE).map(path -> source(place.orElseThrow(), path));
     }
 
     private Map<String, String> inFile(Property path, KafkaListener listener) {
         try {
-            return files.plainUsers(path.value(), listener.kafkaName());
+            return PlainUsers.inModules(
+                    jvm().modules(path.value(), listener.kafkaName(), "PlainLoginModule"));
         } catch (IOException e) {
             lines.refuse(path, path.value() + " is missing, unreadable or not a JAAS file");
             return Map.of();

@@ -52,11 +52,13 @@ public final class ImageTranslation {
         variables.stream()
                 .filter(one -> !one.value().isBlank())
                 .forEach(one -> given.add(one.key()));
-        ImageLines lines = complete(new ImageLines(mounted, variables, node), files);
+        ImageLines lines = withListeners(new ImageLines(mounted, variables, node));
+        ImageSecrets secrets = new ImageSecrets(lines, files);
+        secrets.run();
         notes.addAll(lines.notes());
         addNodeDefaults(lines, files);
         KafkaTranslation translation =
-                new KafkaTranslation(lines.all(), SettingsSource.CONTAINER, node);
+                new KafkaTranslation(lines.all(), SettingsSource.CONTAINER, node, secrets.jvm());
         this.file = lines.file();
         this.settings = translation.draft().settings();
         problems.addAll(translation.allProblems());
@@ -68,7 +70,7 @@ public final class ImageTranslation {
         set("security.insecure", "true");
     }
 
-    private static ImageLines complete(ImageLines lines, ImageFiles files) {
+    private static ImageLines withListeners(ImageLines lines) {
         KafkaFile file = lines.file();
         if (file.find("listeners").isEmpty()) {
             file.find("advertised.listeners")
@@ -88,7 +90,6 @@ public final class ImageTranslation {
                                                 "(ssl|sasl|tls|auth|client|listener\\.name)\\..*"))) {
             lines.putDefault("listeners", "PLAINTEXT://:9092");
         }
-        new ImageSecrets(lines, files).run();
         return lines;
     }
 

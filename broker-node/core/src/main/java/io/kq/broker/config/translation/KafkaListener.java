@@ -29,8 +29,11 @@ record KafkaListener(String kafkaName, String name, Protocol protocol) {
     /** The node's key for a line that applies to this listener. It is prefixed if the line is. */
     String keyFor(Property line) {
         String key = KafkaFile.unprefixed(line.key());
-        return key.equals(line.key())
-                ? key
-                : KafkaFile.LISTENER_PREFIX + name.toLowerCase(Locale.ROOT) + "." + key;
+        return key.equals(line.key()) ? key : ownKey(key);
+    }
+
+    /** The node's key for a setting of this listener alone. */
+    String ownKey(String key) {
+        return KafkaFile.LISTENER_PREFIX + name.toLowerCase(Locale.ROOT) + "." + key;
     }
 }

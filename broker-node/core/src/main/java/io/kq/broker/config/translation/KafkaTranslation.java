@@ -36,6 +36,7 @@ public final class KafkaTranslation {
     private final KafkaFile file;
     private final NodeSettings node;
     private final Draft draft;
+    private final boolean usesKerberos;
 
     /** The keys that Kafka has and a node does not. */
     private final Set<String> kafkasOwn = new TreeSet<>();
@@ -45,16 +46,18 @@ public final class KafkaTranslation {
 
     /** For settings that are not from a file, or whose file is only checked. */
     public KafkaTranslation(List<Property> properties, NodeSettings node) {
-        this(properties, SettingsSource.PROPERTIES_FILE, node);
+        this(properties, SettingsSource.PROPERTIES_FILE, node, KafkaJvm.UNKNOWN);
     }
 
-    KafkaTranslation(List<Property> properties, SettingsSource source, NodeSettings node) {
+    KafkaTranslation(
+            List<Property> properties, SettingsSource source, NodeSettings node, KafkaJvm jvm) {
         this(
                 properties,
                 properties.stream()
                         .collect(Collectors.toMap(Property::key, Property::value, (a, b) -> b)),
                 source,
-                node);
+                node,
+                jvm);
     }
 
     /**
@@ -67,21 +70,28 @@ public final class KafkaTranslation {
             List<Property> properties,
             Map<String, String> asKafkaReads,
             SettingsSource source,
-            NodeSettings node) {
+            NodeSettings node,
+            KafkaJvm jvm) {
         this.file = new KafkaFile(properties);
         this.node = node;
         this.draft = new Draft(node);
         KafkaListeners listeners = new KafkaListeners(file);
         ListenerTranslation addresses = new ListenerTranslation(file, listeners, draft);
         AccessTranslation access = new AccessTranslation(file, draft);
+        SaslTranslation sasl = new SaslTranslation(file, draft, jvm);
+        this.usesKerberos =
+                hasKafkasListeners() && !sasl.withKerberos(listeners.clients()).isEmpty();
         file.lines().forEach(this::withholdIfUnknown);
         if (hasKafkasListeners()) {
             compare(asKafkaReads);
             addresses.run();
             if (file.find("listeners").isPresent()) {
                 new TlsTranslation(file, draft).run(listeners.clients());
-                new SaslTranslation(file, draft).run(listeners.clients());
+                sasl.run(listeners.clients());
             }
+            draft.noteRest(
+                    file.linesOf(KerberosTranslation.KEYS),
+                    "it applies to no client listener with GSSAPI");
             access.translateShared();
         }
         access.translateKafkasOwn();
@@ -104,6 +114,7 @@ public final class KafkaTranslation {
     /** Whether a default in its place could admit other clients or lose records. */
     private boolean isCritical(String key) {
         return SecuritySettings.isRelevant(key)
+                || (usesKerberos && KerberosTranslation.KEYS.contains(KafkaFile.unprefixed(key)))
                 || DurabilitySettings.isRelevant(key, node.has(key));
     }
 

@@ -1,56 +1,42 @@
 package io.kq.broker.config.translation;
 
-import java.io.IOException;
-import java.io.StreamTokenizer;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
-import java.util.Locale;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the {@code user_NAME="PASSWORD"} options of a JAAS entry for SASL/PLAIN. */
 final class PlainUsers {
 
     private static final String PREFIX = "user_";
 
-    /** A comment, a string or an option. Strings match whole, so none is taken for a name. */
-    private static final Pattern TOKEN =
-            Pattern.compile(
-                    String.format(
-                            Locale.ROOT,
-                            "/\\*.*?\\*/|//.*|%1$s|([^\\s=;\"']++)(?:\\s*+=\\s*+(%1$s|[^\\s;]++))?",
-                            "\"(?:[^\"\\\\]|\\\\.)*+\"?|'(?:[^'\\\\]|\\\\.)*+'?"));
-
     private PlainUsers() {}
 
     /** The passwords as they are written, by user. */
     static SortedMap<String, String> of(String jaas) {
+        return inModules(List.of(JaasOptions.written(jaas)));
+    }
+
+    /**
+     * The passwords in the options of login modules, by user. As in Kafka, the first one counts.
+     */
+    static SortedMap<String, String> inModules(List<Map<String, ?>> modules) {
         SortedMap<String, String> users = new TreeMap<>();
-        for (Matcher token = TOKEN.matcher(jaas); token.find(); ) {
-            if (token.group(2) != null && token.group(1).startsWith(PREFIX)) {
-                users.put(token.group(1).substring(PREFIX.length()), token.group(2));
-            }
-        }
+        modules.stream()
+                .flatMap(options -> options.entrySet().stream())
+                .filter(option -> option.getKey().startsWith(PREFIX))
+                .forEach(
+                        option ->
+                                users.putIfAbsent(
+                                        option.getKey().substring(PREFIX.length()),
+                                        String.valueOf(option.getValue())));
         return users;
     }
 
-    /** The same without their quotes and escapes, as Kafka's parser reads them. */
+    /** Those of {@link #of} without their quotes and escapes, as Kafka's parser reads them. */
     static SortedMap<String, String> passwords(String jaas) {
         SortedMap<String, String> users = of(jaas);
-        users.replaceAll(
-                (user, written) -> written.matches("(?s)[\"'].*") ? unquote(written) : written);
+        users.replaceAll((user, written) -> JaasOptions.unquote(written));
         return users;
-    }
-
-    private static String unquote(String quoted) {
-        StreamTokenizer tokens = new StreamTokenizer(new StringReader(quoted));
-        try {
-            tokens.nextToken();
-            return tokens.sval;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

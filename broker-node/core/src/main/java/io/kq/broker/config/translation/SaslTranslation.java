@@ -25,10 +25,12 @@ final class SaslTranslation {
 
     private final KafkaFile file;
     private final Draft draft;
+    private final KafkaJvm jvm;
 
-    SaslTranslation(KafkaFile file, Draft draft) {
+    SaslTranslation(KafkaFile file, Draft draft, KafkaJvm jvm) {
         this.file = file;
         this.draft = draft;
+        this.jvm = jvm;
     }
 
     void run(List<KafkaListener> all) {
@@ -47,14 +49,21 @@ final class SaslTranslation {
         plain.forEach(listener -> plainUsers(listener, plain, onlyPlain));
         new OAuthTranslation(file, draft)
                 .run(offering(listeners, Set.of(OAuthTranslation.MECHANISM)), this::lineOf);
+        new KerberosTranslation(file, draft, jvm).run(withKerberos(all), this::lineOf);
         draft.noteRest(file.linesOf(Set.of(JAAS)), "kq needs no JAAS configuration");
         draft.noteRest(file.linesOf(KEYS), "it has no effect on a client listener");
+    }
+
+    List<KafkaListener> withKerberos(List<KafkaListener> all) {
+        return offering(
+                all.stream().filter(KafkaListener::hasSasl).toList(),
+                Set.of(KerberosTranslation.MECHANISM));
     }
 
     private List<String> mechanisms(KafkaListener listener) {
         return file.find(listener, MECHANISMS)
                 .map(line -> KafkaFile.list(line.value()))
-                .orElse(List.of("GSSAPI"));
+                .orElse(List.of(KerberosTranslation.MECHANISM));
     }
 
     private List<KafkaListener> offering(List<KafkaListener> listeners, Set<String> wanted) {
@@ -73,7 +82,9 @@ final class SaslTranslation {
     }
 
     private static boolean isSupported(String mechanism) {
-        return hasPassword(mechanism) || mechanism.equals(OAuthTranslation.MECHANISM);
+        return hasPassword(mechanism)
+                || mechanism.equals(OAuthTranslation.MECHANISM)
+                || mechanism.equals(KerberosTranslation.MECHANISM);
     }
 
     private void translateMechanisms(KafkaListener listener) {
@@ -92,7 +103,7 @@ final class SaslTranslation {
                                                 + " clients to SCRAM,",
                                         listener.kafkaName(),
                                         mechanism)
-                                + " OAUTHBEARER or certificates");
+                                + " OAUTHBEARER, GSSAPI or certificates");
             } else if (hasPassword(mechanism)) {
                 file.find(listener, mechanism, HANDLER)
                         .filter(handler -> !KafkaFile.value(handler).isEmpty())
@@ -102,7 +113,12 @@ final class SaslTranslation {
         List<String> supported =
                 mechanisms.stream().filter(SaslTranslation::isSupported).distinct().toList();
         if (!supported.isEmpty()) {
-            draft.set(line, listener.keyFor(line), String.join(",", supported));
+            // A node has another default, so Kafka's is written out.
+            boolean isDefault = file.find(listener, MECHANISMS).isEmpty();
+            draft.set(
+                    line,
+                    isDefault ? listener.ownKey(MECHANISMS) : listener.keyFor(line),
+                    String.join(",", supported));
         }
     }
 
@@ -138,7 +154,7 @@ final class SaslTranslation {
         boolean anonymousAdministers =
                 all.stream().anyMatch(one -> one.protocol() == Protocol.PLAINTEXT)
                         && AccessTranslation.allowsAnonymousEverything(file);
-        if (!anonymousAdministers) {
+        if (!anonymousAdministers && withKerberos(all).isEmpty()) {
             requireUsersFile(line, "write NAME=PASSWORD of a first administrator into ");
         }
     }

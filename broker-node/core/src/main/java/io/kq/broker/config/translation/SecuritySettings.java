@@ -47,8 +47,11 @@ final class SecuritySettings {
                             "kq does not have this feature",
                             """
                             delegation.token.expiry.* delegation.token.max.lifetime.ms
-                            sasl.kerberos.*
                             """),
+                    // KerberosTranslation has those that decide who a client is.
+                    group(
+                            "a node only verifies tickets, and never logs in at a KDC",
+                            "sasl.kerberos.*"),
                     group(
                             "Kafka's broker has no such setting either; the listeners decide",
                             "sasl.mechanism security.protocol ssl.enabled.mechanisms"),

@@ -6,6 +6,7 @@ import io.kq.broker.console.rpc.ApiAnswer;
 import io.kq.broker.console.rpc.ApiCall;
 import io.kq.broker.console.rpc.JsonApi;
 import io.kq.broker.console.rpc.OidcRoutes;
+import io.kq.broker.login.Identity;
 import io.kq.broker.rpc.http.AllowedHosts;
 import io.kq.broker.rpc.http.HttpCall;
 import io.kq.protocol.ErrorCode;
@@ -56,6 +57,7 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
     public Console(
             JsonApi api,
             Optional<OidcRoutes> singleSignOn,
+            Optional<Tickets> tickets,
             AllowedHosts hosts,
             Predicate<SSLSession> trusted,
             Clock clock) {
@@ -67,7 +69,8 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
                         api.settings().requiresCertificates(),
                         singleSignOn.isPresent(),
                         trusted,
-                        new PasswordSessions(clock, RandomSource.secure()));
+                        new PasswordSessions(clock, RandomSource.secure()),
+                        tickets);
         this.live = new LiveAnswers(api, clock);
     }
 
@@ -126,7 +129,12 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
                 visitor.send(
                         singleSignOn.get().answer(visitor.asked(credentials.withoutLogin(call))));
             } else if (!watch && call.path().startsWith(ApiCall.PREFIX)) {
-                visitor.send(api.answer(visitor.asked(credentials.of(call))));
+                ApiAnswer answer = api.answer(visitor.asked(credentials.of(call)));
+                // A browser would answer the challenge, and could then never sign out.
+                if (!call.headers().containsKey("kq-console")) {
+                    credentials.offerTickets(call, answer.status());
+                }
+                visitor.send(answer);
             } else if (!visitor.reads()) {
                 visitor.refuse(405, ErrorCode.UNSUPPORTED, "only GET is allowed");
             } else if (watch) {
@@ -143,6 +151,10 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
 
     /** Exchanges a user name and password for a session, if the services accept them. */
     private void signIn(Visitor visitor, HttpCall call) throws IOException {
+        if (credentials.signsInWithTicket(call)) {
+            signInWithTicket(visitor, call);
+            return;
+        }
         if (!api.settings().acceptsPasswords()) {
             throw new RejectedException(
                     ErrorCode.FAILED_PRECONDITION,
@@ -150,10 +162,25 @@ public final class Console implements Consumer<HttpCall>, AutoCloseable {
         }
         String session = credentials.newSession(call);
         ApiAnswer checked = api.authenticate(credentials.of(call));
-        visitor.send(
-                checked.status() == 200
-                        ? new ApiAnswer(200, "{\"authorization\":\"" + session + "\"}", Map.of())
-                        : checked);
+        visitor.send(checked.status() == 200 ? opened(session) : checked);
+    }
+
+    private void signInWithTicket(Visitor visitor, HttpCall call) throws IOException {
+        Optional<Identity> verified = credentials.of(call).verified();
+        if (verified.isEmpty()) {
+            credentials.offerTickets(call, 401);
+            visitor.refuse(
+                    401,
+                    ErrorCode.UNAUTHENTICATED,
+                    "The browser sent no Kerberos ticket. Run kinit, and allow this host for"
+                            + " Negotiate in the browser's settings.");
+            return;
+        }
+        visitor.send(opened(credentials.newSession(verified.get())));
+    }
+
+    private static ApiAnswer opened(String session) {
+        return new ApiAnswer(200, "{\"authorization\":\"" + session + "\"}", Map.of());
     }
 
     private void page(Visitor visitor, HttpCall call) throws IOException {

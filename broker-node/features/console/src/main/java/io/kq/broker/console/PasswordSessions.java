@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.crypto.AEADBadTagException;
@@ -23,7 +24,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Spares a browser from storing a password. A session is the password's {@code Authorization}
  * header, a serial number and an expiry time, encrypted with a key that never leaves this process.
  * The node stores only the numbers of closed sessions, and the services check the password on every
- * request. Any thread.
+ * request. After a Kerberos sign-in, the principal stands in place of the header. Any thread.
  */
 final class PasswordSessions {
 
@@ -31,6 +32,11 @@ final class PasswordSessions {
 
     private static final String SCHEME = "Session ";
     private static final Duration LIFETIME = Duration.ofHours(12);
+
+    /** Shorter, because nothing tells the node when the KDC disables a principal. */
+    private static final Duration PRINCIPAL_LIFETIME = Duration.ofHours(1);
+
+    private static final String PRINCIPAL = "Principal ";
     private static final int KEY_BYTES = 32;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
@@ -56,11 +62,33 @@ final class PasswordSessions {
 
     /** The header of a new session that stands for {@code authorization}. */
     String open(String authorization) {
+        return open(authorization, LIFETIME);
+    }
+
+    /** The header of a new session for a Kerberos principal that has just been verified. */
+    String openFor(String principal) {
+        return open(PRINCIPAL + principal, PRINCIPAL_LIFETIME);
+    }
+
+    /**
+     * The principal of a session from {@link #openFor}; empty for any other header.
+     *
+     * @throws RejectedException as {@link #resolve}
+     */
+    Optional<String> principal(String authorization) {
+        return Optional.of(authorization)
+                .filter(header -> header.startsWith(SCHEME))
+                .map(this::resolve)
+                .filter(content -> content.startsWith(PRINCIPAL))
+                .map(content -> content.substring(PRINCIPAL.length()));
+    }
+
+    private String open(String authorization, Duration lifetime) {
         byte[] header = authorization.getBytes(UTF_8);
         byte[] plain =
                 ByteBuffer.allocate(2 * Long.BYTES + header.length)
                         .putLong(lastSerial.incrementAndGet())
-                        .putLong(clock.epochMillis() + LIFETIME.toMillis())
+                        .putLong(clock.epochMillis() + lifetime.toMillis())
                         .put(header)
                         .array();
         byte[] nonce = randomBytes(random, NONCE_BYTES);
@@ -83,7 +111,9 @@ final class PasswordSessions {
         if (session.expiryMillis() < clock.epochMillis()) {
             throw new RejectedException(
                     ErrorCode.UNAUTHENTICATED,
-                    "The session has expired after " + LIFETIME.toHours() + " hours.");
+                    session.authorization().startsWith(PRINCIPAL)
+                            ? "The session has expired after an hour."
+                            : "The session has expired after " + LIFETIME.toHours() + " hours.");
         }
         if (isClosed(session.serial())) {
             throw new RejectedException(

@@ -55,11 +55,12 @@ class LiveAnswersTest {
                         history,
                         anyone -> Optional.empty(),
                         HeapBudget.unlimited(),
-                        new ConsoleSettings("0.0.0", false, false, false, "none", false),
+                        new ConsoleSettings("0.0.0", false, false, false, "none", false, false),
                         clock);
         console =
                 new Console(
                         api,
+                        Optional.empty(),
                         Optional.empty(),
                         new AllowedHosts(true, Set.of()),
                         session -> true,

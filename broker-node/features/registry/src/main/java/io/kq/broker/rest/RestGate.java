@@ -108,7 +108,8 @@ public final class RestGate {
                                 given.authorization().orElse(null),
                                 call::host,
                                 pauses.computeIfAbsent(
-                                        call.connection(), first -> new LoginPauses()));
+                                        call.connection(), first -> new LoginPauses()),
+                                reply -> call.addResponseHeader("WWW-Authenticate", reply));
         return named.isPresent() ? named.get() : authenticator.byConnection(given.certificate());
     }
 
@@ -122,6 +123,10 @@ public final class RestGate {
 
     /** The {@code WWW-Authenticate} header of a 401. */
     String challenge() {
-        return authenticator.acceptsPasswords() ? "Basic realm=\"kq\"" : "Bearer";
+        String basic = "Basic realm=\"kq\"";
+        if (authenticator.acceptsTickets()) {
+            return authenticator.acceptsPasswords() ? "Negotiate, " + basic : "Negotiate";
+        }
+        return authenticator.acceptsPasswords() ? basic : "Bearer";
     }
 }

@@ -7,6 +7,7 @@ import io.kq.broker.login.AuthenticationException;
 import io.kq.broker.login.AuthorizationHeader;
 import io.kq.broker.login.ClientAuthenticator;
 import io.kq.broker.login.Identity;
+import io.kq.broker.rpc.InProcessHeader;
 import io.kq.protocol.rpc.CallHeaders;
 import java.time.Duration;
 import java.util.Map;
@@ -23,6 +24,14 @@ import javax.net.ssl.SSLSession;
 public record Authentication(
         Map<String, ClientAuthenticator> listeners, ClientAuthenticator console) {
 
+    private static final InProcessHeader<Identity> VERIFIED =
+            new InProcessHeader<>("kq-identity-bin", Identity.class);
+
+    /** Names the client of an in-process call, whose Kerberos token cannot be verified again. */
+    public static void attach(Metadata headers, Identity verified) {
+        VERIFIED.put(headers, verified);
+    }
+
     /** How long the login of this call lasts; zero: no limit. */
     Duration lifetime(ServerCall<?, ?> call) {
         return authenticator(call).rules().lifetime();
@@ -38,6 +47,10 @@ public record Authentication(
         Optional<SSLSession> tls =
                 Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
         authenticator.checkConnection(tls);
+        Optional<Identity> verified = VERIFIED.get(headers);
+        if (verified.isPresent()) {
+            return verified.get();
+        }
         Optional<Identity> named =
                 new AuthorizationHeader(authenticator)
                         .identify(

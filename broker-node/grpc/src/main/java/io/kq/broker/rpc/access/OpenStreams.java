@@ -26,7 +26,7 @@ record OpenStreams(OpenLogins logins) {
             ServerCallHandler<Q, A> next) {
         EndingCall<Q, A> ending = new EndingCall<>(call);
         ServerCall.Listener<Q> listener = access.start(ending, headers, next);
-        String credential = login instanceof Login.Token ? "token" : "password";
+        String credential = login.means().noun();
         OpenLogins.Watch watch =
                 logins.watch(login, lifetime, why -> ending.end(expired(credential, why)));
         return ending.listener(listener, watch::close);

@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -44,6 +45,8 @@ public final class HttpCall implements AutoCloseable {
 
     /** Completes with whether the connection can be reused; on its loop, while that runs. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+    private final Map<String, String> addedHeaders = new ConcurrentHashMap<>();
 
     private State state = State.OPEN;
 
@@ -154,9 +157,20 @@ public final class HttpCall implements AutoCloseable {
         responseMemory.add(bytes > HttpLimits.UNCOUNTED_BYTES ? bytes : 0);
     }
 
+    /** Adds a header to the response, whatever that will be, unless it has one of this name. */
+    public void addResponseHeader(String name, String value) {
+        addedHeaders.put(name, value);
+    }
+
+    private Map<String, String> withAdded(Map<String, String> headers) {
+        Map<String, String> all = new HashMap<>(addedHeaders);
+        all.putAll(headers);
+        return all;
+    }
+
     /** Answers and does not wait: for what is short, or has been reserved. */
     public void answer(int status, Map<String, String> headers, byte[] content) {
-        finish(response(status, headers, content, keepAlive));
+        finish(response(status, withAdded(headers), content, keepAlive));
     }
 
     /**
@@ -195,7 +209,7 @@ public final class HttpCall implements AutoCloseable {
         state = State.STREAMING;
         HttpResponse begin =
                 new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status));
-        headers.forEach(begin.headers()::set);
+        withAdded(headers).forEach(begin.headers()::set);
         // For HTTP/1.0 the end of the connection is the end of the response.
         HttpUtil.setTransferEncodingChunked(
                 begin, request.protocolVersion().equals(HttpVersion.HTTP_1_1));

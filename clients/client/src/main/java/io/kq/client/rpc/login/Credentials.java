@@ -1,13 +1,16 @@
 package io.kq.client.rpc.login;
 
+import io.grpc.CallOptions;
 import io.grpc.Metadata;
 import io.kq.client.metadata.NodeAddress;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.kerberos.KerberosLogin;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
 import io.kq.protocol.scram.PasswordFile;
+import io.kq.runtime.Clock;
 import io.kq.runtime.io.FileProblem;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,21 +26,28 @@ import java.util.regex.Pattern;
  * @param token a token or a password; empty: it sends neither
  * @param scheme of the {@code authorization} header that carries it
  * @param allowsPlaintext whether it is sent to other machines without TLS
+ * @param tickets empty: it has no Kerberos login
  */
 public record Credentials(
         Optional<TlsCredentials> tls,
         Optional<Supplier<String>> token,
         String scheme,
-        boolean allowsPlaintext) {
+        boolean allowsPlaintext,
+        Optional<KerberosTickets> tickets) {
 
     private static final Pattern JWT = Pattern.compile("eyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
 
     /** Trusts anybody, and is nobody. */
     public static final Credentials NONE =
-            new Credentials(Optional.empty(), Optional.empty(), CallHeaders.BEARER, false);
+            new Credentials(
+                    Optional.empty(),
+                    Optional.empty(),
+                    CallHeaders.BEARER,
+                    false,
+                    Optional.empty());
 
     /**
-     * Reads the files.
+     * Reads the files. A Kerberos login may ask the KDC, and throws if it fails.
      *
      * @param nodes that the client will speak with first
      * @throws RejectedException INVALID_ARGUMENT if a file cannot be used, or the secret would go
@@ -49,21 +59,18 @@ public record Credentials(
             Optional<PasswordFile> password,
             List<NodeAddress> nodes) {
         boolean plaintext = password.filter(PasswordFile::allowsPlaintext).isPresent();
+        Optional<KerberosLogin> kerberos = password.flatMap(PasswordFile::kerberos);
         if (tls.isEmpty() && !plaintext && (token.isPresent() || password.isPresent())) {
-            for (NodeAddress node : nodes) {
-                if (!node.isLoopback()) {
-                    throw new RejectedException(
-                            ErrorCode.INVALID_ARGUMENT,
-                            "Refusing to send the "
-                                    + (token.isPresent() ? "token" : "password")
-                                    + " to "
-                                    + node
-                                    + " without encryption: configure a trusted CA and connect over"
-                                    + (token.isPresent()
-                                            ? " TLS."
-                                            : " TLS, or set security.protocol=SASL_PLAINTEXT."));
-                }
-            }
+            String ofSasl = kerberos.isPresent() ? "Kerberos ticket" : "password";
+            requireLoopback(nodes, token.isPresent() ? "token" : ofSasl, token.isEmpty());
+        }
+        if (kerberos.isPresent()) {
+            return new Credentials(
+                    tls.map(Credentials::loaded),
+                    Optional.empty(),
+                    CallHeaders.NEGOTIATE,
+                    plaintext,
+                    Optional.of(new KerberosTickets(kerberos.get(), Clock.system())));
         }
         // As over Kafka's protocol, the password of SASL PLAIN may be a token.
         Optional<String> inlineToken =
@@ -78,14 +85,33 @@ public record Credentials(
                     tls.map(Credentials::loaded),
                     Optional.of(inlineToken::get),
                     CallHeaders.BEARER,
-                    plaintext);
+                    plaintext,
+                    Optional.empty());
         }
         return new Credentials(
                 tls.map(Credentials::loaded),
                 token.map(file -> reloading(TokenFile.open(file)))
                         .or(() -> password.map(Credentials::basic)),
                 password.isPresent() ? CallHeaders.BASIC : CallHeaders.BEARER,
-                plaintext);
+                plaintext,
+                Optional.empty());
+    }
+
+    private static void requireLoopback(List<NodeAddress> nodes, String secret, boolean isSasl) {
+        for (NodeAddress node : nodes) {
+            if (!node.isLoopback()) {
+                throw new RejectedException(
+                        ErrorCode.INVALID_ARGUMENT,
+                        "Refusing to send the "
+                                + secret
+                                + " to "
+                                + node
+                                + " without encryption: configure a trusted CA and connect over"
+                                + (isSasl
+                                        ? " TLS, or set security.protocol=SASL_PLAINTEXT."
+                                        : " TLS."));
+            }
+        }
     }
 
     private static Supplier<String> basic(PasswordFile password) {
@@ -111,8 +137,19 @@ public record Credentials(
 
     /** Adds what a call to {@code node} says of its caller. On the client's loop. */
     public void sign(Metadata headers, NodeAddress node) {
-        if (token.isPresent() && (tls.isPresent() || allowsPlaintext || node.isLoopback())) {
+        if (token.isPresent() && maySendTo(node)) {
             headers.put(CallHeaders.AUTHORIZATION, scheme + token.get().get());
         }
+    }
+
+    /** Adds the credentials that must not be created on the client's loop. */
+    public CallOptions sign(CallOptions options, NodeAddress node) {
+        return tickets.isPresent() && maySendTo(node)
+                ? options.withCallCredentials(tickets.get().forHost(node.host()))
+                : options;
+    }
+
+    private boolean maySendTo(NodeAddress node) {
+        return tls.isPresent() || allowsPlaintext || node.isLoopback();
     }
 }

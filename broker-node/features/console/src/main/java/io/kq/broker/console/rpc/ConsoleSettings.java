@@ -19,7 +19,8 @@ public record ConsoleSettings(
         boolean acceptsPasswords,
         boolean acceptsTokens,
         String clientCertificates,
-        boolean singleSignOn) {
+        boolean singleSignOn,
+        boolean acceptsTickets) {
 
     public boolean requiresCertificates() {
         return clientCertificates.equals("required");
@@ -32,6 +33,7 @@ public record ConsoleSettings(
                 .setSingleSignOn(singleSignOn)
                 .setAcceptsPasswords(acceptsPasswords)
                 .setAcceptsTokens(acceptsTokens)
+                .setAcceptsTickets(acceptsTickets)
                 .setClientCertificates(clientCertificates)
                 .setCertificateSubject(
                         asker.certificate()

@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.stub.MetadataUtils;
 import io.kq.broker.rpc.InProcessTls;
 import io.kq.broker.rpc.UnaryCall;
+import io.kq.broker.rpc.access.Authentication;
 import io.kq.protocol.memory.HeapBudget.Reservation;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.protocol.rpc.RejectionCodec;
@@ -34,6 +35,7 @@ final class OwnNode {
         headers.put(CallHeaders.CLIENT_ID, CLIENT_ID);
         headers.put(CallHeaders.FORWARDED_FOR, asker.host());
         asker.authorization().ifPresent(said -> headers.put(CallHeaders.AUTHORIZATION, said));
+        asker.verified().ifPresent(identity -> Authentication.attach(headers, identity));
         asker.certificate().ifPresent(session -> InProcessTls.attach(headers, session));
         this.channel =
                 ClientInterceptors.intercept(

@@ -4,6 +4,7 @@ import io.kq.broker.config.NodeKeys;
 import io.kq.broker.config.OidcKeys;
 import io.kq.broker.config.Settings;
 import io.kq.broker.console.Console;
+import io.kq.broker.console.Tickets;
 import io.kq.broker.console.rpc.Asker;
 import io.kq.broker.console.rpc.ConsoleSettings;
 import io.kq.broker.console.rpc.JsonApi;
@@ -50,6 +51,9 @@ public final class ConsoleFeature {
                 new Console(
                         api,
                         host.http().singleSignOn().map(OidcRoutes::new),
+                        Optional.of(port.authenticator())
+                                .filter(ClientAuthenticator::acceptsTickets)
+                                .map(login -> new Tickets(login, policy.record())),
                         port.hosts(),
                         port.trusted(),
                         host.clock());
@@ -63,8 +67,11 @@ public final class ConsoleFeature {
         Identity identity;
         try {
             Optional<Identity> named =
-                    new AuthorizationHeader(login)
-                            .identify(asker.authorization().orElse(null), asker::host, null);
+                    asker.verified().isPresent()
+                            ? asker.verified()
+                            : new AuthorizationHeader(login)
+                                    .identify(
+                                            asker.authorization().orElse(null), asker::host, null);
             identity = named.isPresent() ? named.get() : login.byConnection(asker.certificate());
         } catch (AuthenticationException revoked) {
             throw revoked.rejection();
@@ -92,6 +99,7 @@ public final class ConsoleFeature {
                 logins.sasl().acceptsPasswords(),
                 logins.sasl().acceptsTokens(),
                 logins.certificates().demand().name().toLowerCase(Locale.ROOT),
-                settings.find(OidcKeys.ISSUER).isPresent());
+                settings.find(OidcKeys.ISSUER).isPresent(),
+                logins.sasl().acceptsTickets());
     }
 }

@@ -55,7 +55,7 @@ class HistoryRoutesTest {
                         history,
                         anyone -> Optional.empty(),
                         HeapBudget.unlimited(),
-                        new ConsoleSettings("0.0.0", false, false, false, "none", false),
+                        new ConsoleSettings("0.0.0", false, false, false, "none", false, false),
                         new ManualClock());
         Asker asker = new Asker(Optional.empty(), "127.0.0.1");
         ApiAnswer answer =

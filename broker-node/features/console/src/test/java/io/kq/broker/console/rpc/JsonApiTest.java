@@ -66,7 +66,7 @@ class JsonApiTest {
                 history,
                 anyone -> Optional.empty(),
                 parsing,
-                new ConsoleSettings("0.0.0", readOnly, false, false, "none", false),
+                new ConsoleSettings("0.0.0", readOnly, false, false, "none", false, false),
                 new ManualClock());
     }
 

@@ -44,6 +44,9 @@ record SaslAuthenticateHandler(KafkaAuthenticator authenticator)
         }
         try {
             SaslExchange.Step step = session.evaluate(request.body().authBytes());
+            if (session.endsSilently()) {
+                return Reply.none().now();
+            }
             return Reply.of(
                             new SaslAuthenticateResponseData()
                                     .setErrorMessage(null)

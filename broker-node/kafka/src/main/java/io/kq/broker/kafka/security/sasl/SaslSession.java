@@ -1,6 +1,7 @@
 package io.kq.broker.kafka.security.sasl;
 
 import io.kq.broker.access.LoginPauses;
+import io.kq.broker.config.SaslMechanism;
 import io.kq.broker.kafka.KafkaConnection;
 import io.kq.broker.login.AuthenticationException;
 import io.kq.broker.login.AuthenticationException.Means;
@@ -48,6 +49,7 @@ final class SaslSession implements AutoCloseable {
 
     private State state = State.NEW;
     private String mechanism = "";
+    private boolean usesBareTokens;
 
     /** Not null exactly while the state is EXCHANGING. */
     private @Nullable SaslExchange exchange;
@@ -111,7 +113,7 @@ final class SaslSession implements AutoCloseable {
         // request.
         if (reauthenticateAtMillis <= clock.epochMillis()) {
             throw new AuthenticationException(
-                    login instanceof Login.Token ? Means.TOKEN : Means.PASSWORD,
+                    login.means(),
                     "The client did not re-authenticate within connections.max.reauth.ms.");
         }
         if (login instanceof Login.Password && !authenticator.isValid(login)) {
@@ -139,9 +141,20 @@ final class SaslSession implements AutoCloseable {
             return Errors.ILLEGAL_SASL_STATE;
         }
         mechanism = requested;
+        usesBareTokens = !isFramed;
         exchange = mechanisms.start(requested, pauses, address);
         state = State.EXCHANGING;
         return Errors.NONE;
+    }
+
+    /**
+     * Whether the client expects no response to the message that was just evaluated. GSSAPI ends
+     * with a message of the client, and after SaslHandshake v0 Kafka sends not even an empty token.
+     */
+    boolean endsSilently() {
+        return state == State.LOGGED_IN
+                && usesBareTokens
+                && mechanism.equals(SaslMechanism.GSSAPI.saslName());
     }
 
     boolean isExchanging() {
@@ -174,10 +187,9 @@ final class SaslSession implements AutoCloseable {
 
     private void logIn(Identity verified) throws AuthenticationException {
         Login login = verified.login().orElseThrow();
-        boolean isToken = login instanceof Login.Token;
         if (identity != null && !identity.principal().equals(verified.principal())) {
             throw new AuthenticationException(
-                    isToken ? Means.TOKEN : Means.PASSWORD,
+                    login.means(),
                     "Re-authentication must not change the principal from "
                             + identity.principal()
                             + " to "
@@ -188,9 +200,7 @@ final class SaslSession implements AutoCloseable {
         watch =
                 logins.watch(
                         login,
-                        why ->
-                                connection.disconnect(
-                                        (isToken ? "its token " : "its password ") + why));
+                        why -> connection.disconnect("its " + login.means().noun() + " " + why));
         identity = verified;
         Duration lifetime = authenticator.rules().lifetime();
         if (!lifetime.isZero()) {

@@ -1,0 +1,210 @@
+package io.kq.broker.kerberos;
+
+import io.kq.broker.config.KerberosKeys;
+import io.kq.broker.listener.KerberosRules;
+import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
+import io.kq.protocol.kerberos.KerberosTokens;
+import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.Clock;
+import io.kq.runtime.TokenBucket;
+import java.security.PrivilegedActionException;
+import java.security.PrivilegedExceptionAction;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javax.security.auth.Subject;
+import javax.security.auth.callback.Callback;
+import javax.security.auth.callback.UnsupportedCallbackException;
+import javax.security.auth.kerberos.KerberosKey;
+import javax.security.sasl.AuthorizeCallback;
+import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslServer;
+import org.ietf.jgss.GSSContext;
+import org.ietf.jgss.GSSCredential;
+import org.ietf.jgss.GSSException;
+import org.ietf.jgss.GSSManager;
+import org.ietf.jgss.Oid;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Verifies the Kerberos tickets of one listener. Every method throws a {@link RejectedException}
+ * for a client that it does not accept. Any thread; never blocks.
+ */
+public final class TicketVerifier {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TicketVerifier.class);
+
+    private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
+
+    private final KerberosRules rules;
+    private final String defaultRealm;
+    private final ServiceKeys keys;
+    private final boolean isHttp;
+    private final TokenBucket headerTokens;
+    private final TokenBucket warnings;
+    private final Clock clock;
+
+    /**
+     * A token that was accepted.
+     *
+     * @param reply in base64, for a client that wants the server to prove itself too
+     */
+    public record Accepted(String principal, Optional<String> reply) {}
+
+    TicketVerifier(
+            KerberosRules rules,
+            String defaultRealm,
+            boolean isHttp,
+            TokenBucket headerTokens,
+            Clock clock) {
+        this.rules = rules;
+        this.defaultRealm = defaultRealm;
+        this.keys = new ServiceKeys(rules, defaultRealm);
+        this.isHttp = isHttp;
+        this.headerTokens = headerTokens;
+        this.warnings =
+                new TokenBucket(
+                        1.0 / WARNING_INTERVAL.toSeconds(), WARNING_INTERVAL, clock.nanoTime());
+        this.clock = clock;
+    }
+
+    ServiceKeys keys() {
+        return keys;
+    }
+
+    /**
+     * The server's side of a SASL exchange (RFC 4752). Once it is complete, its authorization id is
+     * the client's principal.
+     */
+    public SaslServer newSaslServer() {
+        return withKeys(
+                new byte[0],
+                () ->
+                        Sasl.createSaslServer(
+                                "GSSAPI",
+                                rules.service(),
+                                null,
+                                Map.of(),
+                                TicketVerifier::authorize));
+    }
+
+    /** A client can ask for any authorization id. As in Kafka, it gets its own. */
+    private static void authorize(Callback[] callbacks) throws UnsupportedCallbackException {
+        for (Callback callback : callbacks) {
+            if (!(callback instanceof AuthorizeCallback authorize)) {
+                throw new UnsupportedCallbackException(callback);
+            }
+            authorize.setAuthorized(true);
+            authorize.setAuthorizedID(authorize.getAuthenticationID());
+        }
+    }
+
+    /** Verifies the token of an {@code authorization} header. A token is accepted only once. */
+    public Accepted accept(byte[] token) {
+        long waitMillis = Duration.ofNanos(headerTokens.debtNanos(clock.nanoTime())).toMillis();
+        if (waitMillis > 0) {
+            throw new RejectedException(
+                            ErrorCode.QUOTA_EXCEEDED,
+                            "The node verifies at most "
+                                    + TicketVerifiers.HEADER_TOKENS_PER_SECOND
+                                    + " Kerberos tokens a second for gRPC and HTTP.")
+                    .with(RejectionCodec.RETRY_AFTER_MS, Long.toString(waitMillis));
+        }
+        Accepted accepted = withKeys(token, () -> acceptWithSubject(token));
+        headerTokens.take(1, clock.nanoTime());
+        return accepted;
+    }
+
+    private Accepted acceptWithSubject(byte[] token) throws GSSException {
+        // Older JDKs ignore the channel binding of a token inside SPNEGO.
+        Oid[] mechanisms =
+                isHttp
+                        ? new Oid[] {KerberosTokens.KERBEROS, KerberosTokens.SPNEGO}
+                        : new Oid[] {KerberosTokens.KERBEROS};
+        GSSManager manager = GSSManager.getInstance();
+        GSSContext context =
+                manager.createContext(
+                        manager.createCredential(
+                                null,
+                                GSSCredential.INDEFINITE_LIFETIME,
+                                mechanisms,
+                                GSSCredential.ACCEPT_ONLY));
+        if (!isHttp) {
+            context.setChannelBinding(KerberosTokens.grpcBinding());
+        }
+        byte[] reply = context.acceptSecContext(token, 0, token.length);
+        if (!context.isEstablished()) {
+            throw new GSSException(GSSException.FAILURE, 0, "it needs a second round");
+        }
+        // The JDK's native provider ignores the subject, and takes any key of the host's keytab.
+        if (!context.getTargName()
+                .toString()
+                .split("[/@]", 2)[0]
+                .equalsIgnoreCase(rules.service())) {
+            throw new GSSException(GSSException.BAD_NAME, 0, "it is for another service");
+        }
+        return new Accepted(
+                context.getSrcName().toString(),
+                Optional.ofNullable(reply).map(Base64.getEncoder()::encodeToString));
+    }
+
+    /** The JDK takes an acceptor's keys from the current subject. */
+    private <T> T withKeys(byte[] token, PrivilegedExceptionAction<T> action) {
+        List<KerberosKey> current = keys.current();
+        if (current.isEmpty()) {
+            throw warned(
+                    new RejectedException(
+                            isHttp ? ErrorCode.UNAUTHENTICATED : ErrorCode.TOKEN_EXPIRED,
+                            "The node's keytab has no key of " + rules.wanted() + "."));
+        }
+        try {
+            return Subject.doAs(new Subject(true, Set.of(), Set.of(), Set.copyOf(current)), action);
+        } catch (PrivilegedActionException | RuntimeException failure) {
+            // The JDK's parsers throw unchecked exceptions for some malformed tokens.
+            throw rejection(failure, token);
+        }
+    }
+
+    /** Explains a failure of the exchange that began with this token. */
+    public RejectedException rejection(Exception failure, byte[] token) {
+        RejectedException rejection = TicketRejection.of(failure, token, keys.current());
+        return rejection.code().isRetriable() ? warned(rejection) : rejection;
+    }
+
+    /** A Kafka client that should retry is only disconnected, so it cannot show the reason. */
+    private RejectedException warned(RejectedException rejection) {
+        if (warnings.takeUnlessOwing(1, clock.nanoTime()) == 0) {
+            LOG.warn("Failed to verify a Kerberos ticket: {}", rejection.getMessage());
+        }
+        return rejection;
+    }
+
+    /** The user name of a verified principal. */
+    public String userOf(String principal) {
+        Optional<String> user = rules.names().nameOf(principal, defaultRealm);
+        if (user.isEmpty()) {
+            throw TicketRejection.permanent(
+                    "No rule of "
+                            + KerberosKeys.NAME_RULES.name()
+                            + " gives "
+                            + TicketLabel.printable(principal)
+                            + " a user name. "
+                            + (defaultRealm.isEmpty()
+                                    ? "The node's krb5.conf has no default realm."
+                                    : "DEFAULT maps only the realm " + defaultRealm + "."));
+        }
+        return user.get();
+    }
+
+    /** What a client without credentials should send. */
+    public String hint() {
+        return "log in with a Kerberos ticket for the service "
+                + rules.service()
+                + (keys.current().isEmpty() ? ", of which the node's keytab has no key" : "");
+    }
+}
