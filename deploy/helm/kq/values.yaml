@@ -126,6 +126,12 @@ listeners:
 
 sasl:
   enabledMechanisms: [SCRAM-SHA-512, SCRAM-SHA-256, PLAIN]
+  # For GSSAPI (docs/deploy/logins.md). Further sasl.kerberos.* settings go into `config`.
+  kerberos:
+    # A Secret with a krb5.conf and the nodes' keytab. Nodes reload a changed keytab.
+    existingSecret: ""
+    # With $(POD_NAME) in it, each pod has its own.
+    keytabKey: keytab
 
 authorization:
   # Enforces ACLs. Needs tls.enabled.

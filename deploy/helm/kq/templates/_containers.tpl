@@ -10,6 +10,9 @@
 {{- if ($.Values.mirror | default dict).existingSecret }}
 - {name: mirrors, mountPath: /etc/kq/mirrors, readOnly: true}
 {{- end }}
+{{- if ($.Values.sasl.kerberos).existingSecret }}
+- {name: kerberos, mountPath: /etc/kq/kerberos, readOnly: true}
+{{- end }}
 {{- if ($.Values.mirror).pluginVolume }}
 - {name: plugins, mountPath: /opt/kq/plugins, readOnly: true}
 {{- end }}

@@ -99,6 +99,10 @@ listener.name.{{ . }}.tls.listener.key: /etc/kq/listeners/{{ $name }}/tls.key
 listener.security.protocol.map: {{ join "," $map }}
 {{- if contains "SASL" (join "," $map) }}
 sasl.enabled.mechanisms: {{ join "," .Values.sasl.enabledMechanisms }}
+{{- if (.Values.sasl.kerberos).existingSecret }}
+sasl.kerberos.keytab: /etc/kq/kerberos/{{ .Values.sasl.kerberos.keytabKey | default "keytab" }}
+java.security.krb5.conf: /etc/kq/kerberos/krb5.conf
+{{- end }}
 {{- end }}
 {{- if contains "PLAINTEXT" (join "," $map) }}
 security.insecure: "true"

@@ -155,6 +155,10 @@ spec:
         - name: mirrors
           secret: {secretName: {{ quote $.Values.mirror.existingSecret }}, defaultMode: 288}
         {{- end }}
+        {{- with ($.Values.sasl.kerberos).existingSecret }}
+        - name: kerberos
+          secret: {secretName: {{ quote . }}, defaultMode: 288}
+        {{- end }}
         {{- with ($.Values.mirror).pluginVolume }}
         - name: plugins
           {{- toYaml . | nindent 10 }}

@@ -24,6 +24,16 @@
   {{- $_ := set $secured $name (or (eq $protocol "SASL_SSL") (and (eq $protocol "SSL") (eq $listener.sslClientAuth "required"))) -}}
 {{- end -}}
 
+{{- $usesKerberos := false -}}
+{{- range $name := include "kq.listeners" . | splitList " " -}}
+  {{- if include "kq.protocol" (dict "root" $ "listener" $name) | hasPrefix "SASL" -}}
+    {{- $usesKerberos = has "GSSAPI" $.Values.sasl.enabledMechanisms -}}
+  {{- end -}}
+{{- end -}}
+{{- if eq $usesKerberos (empty (.Values.sasl.kerberos).existingSecret) -}}
+  {{- fail "Kerberos needs all of a SASL listener, GSSAPI in sasl.enabledMechanisms and sasl.kerberos.existingSecret." -}}
+{{- end -}}
+
 {{- $advice := "Use SASL_SSL, or SSL with sslClientAuth=required, or set externalAccess.allowInsecure=true." -}}
 {{- if and (ne .Values.service.type "ClusterIP") (not $secured.client) (not .Values.externalAccess.allowInsecure) -}}
   {{- fail (printf "service.type=%s would expose listeners.client and the registry, which have no TLS or admit anonymous clients. %s" .Values.service.type $advice) -}}

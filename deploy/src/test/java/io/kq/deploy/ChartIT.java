@@ -515,6 +515,27 @@ class ChartIT {
     }
 
     @Test
+    void kerberosMountsItsSecretAndNeedsOne() throws Exception {
+        String gssapi = "prod passwords sasl.enabledMechanisms={GSSAPI}";
+        String yaml =
+                render(
+                        gssapi
+                                + " sasl.kerberos.existingSecret=krb"
+                                + " sasl.kerberos.keytabKey=$(POD_NAME).keytab");
+
+        assertThat(objects(yaml, any -> true).toString().replace("\"", ""))
+                .contains(
+                        "{name:KQ_CONF_SASL_KERBEROS_KEYTAB,value:/etc/kq/kerberos/$(POD_NAME).keytab}",
+                        "{name:KQ_CONF_JAVA_SECURITY_KRB5_CONF,value:/etc/kq/kerberos/krb5.conf}",
+                        "mountPath:/etc/kq/kerberos",
+                        "secretName:krb");
+        String command = "template kq helm/kq --kube-version=1.27.0";
+        assertThat(helm(command, gssapi).err()).contains("Kerberos needs all of");
+        assertThat(helm(command, "sasl.kerberos.existingSecret=krb").err())
+                .contains("Kerberos needs all of");
+    }
+
+    @Test
     void openShiftChoosesTheIds() throws Exception {
         String command = "template kq helm/kq --kube-version=1.27.0 -a security.openshift.io/v1";
 
