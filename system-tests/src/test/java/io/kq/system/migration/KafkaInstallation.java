@@ -39,7 +39,8 @@ final class KafkaInstallation {
         return requireNonNull(System.getProperty(property), "run system-tests/migration.sh");
     }
 
-    private static String java(Path directory, String jarsProperty) throws IOException {
+    /** The same with the jars that a system property names. */
+    static String java(Path directory, String jarsProperty) throws IOException {
         String jars = prepared(jarsProperty);
         return String.join(
                 " ",
