@@ -30,7 +30,7 @@ record Settings(Company company, TopicProcedures topics) {
     static void configureQueue(Site site) {
         site.kq(
                 QUEUE
-                        + " --add-config share.delivery.delay.ms=0,share.auto.offset.reset=earliest"
+                        + " --add-config share.delivery.delay.ms=0"
                         + ",errors.deadletterqueue.topic.name="
                         + Kind.DEAD_LETTER_TOPIC);
     }

@@ -1,10 +1,7 @@
 package io.kq.system.operator;
 
-import static io.kq.runtime.Eventually.eventually;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.gson.JsonParser;
-import io.kq.system.operator.Contents.Written;
 import io.kq.system.operator.Model.Deleted;
 import io.kq.system.operator.Past.Mark;
 import java.time.Duration;
@@ -43,21 +40,10 @@ record TopicProcedures(Company company, Past past) {
     private void create(String name) {
         Site home = company.home();
         company.beforeNaming(name, new Contents());
-        create(home, name, "");
-        if (Kind.of(name) == Kind.JOBS) {
-            // The manual has a worker start on a topic before jobs are scheduled in it.
-            for (int partition = 0; partition < Kind.PARTITIONS; partition++) {
-                company.producers().schedule(name, partition, "job", Duration.ZERO).join();
-            }
-            List<String> jobs =
-                    home.model.topic(name).required().stream().map(Written::value).toList();
-            eventually(
-                    "the first jobs of " + name + " run",
-                    () -> company.ledger().processed.containsAll(jobs));
-            home.kq(
-                    "configs alter --topic %s --add-config retention.ms=%d"
-                            .formatted(name, JOB_RETENTION.toMillis()));
-        }
+        create(
+                home,
+                name,
+                Kind.of(name) == Kind.JOBS ? " -c retention.ms=" + JOB_RETENTION.toMillis() : "");
     }
 
     /** A topic of the applications. Two in three are of the kind {@link Kind#ORDERS}. */
