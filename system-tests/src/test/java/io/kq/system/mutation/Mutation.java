@@ -191,8 +191,8 @@ enum Mutation {
     UPLOAD_BEFORE_THE_LAST_COMMIT_IS_KNOWN(
             Sources.BROKER,
             "TierWriter",
-            "if (!settle(pointer, now))",
-            "if (!settle(pointer, now) && pointer.isEmpty())",
+            "if (!commit.settle(pointer, now))",
+            "if (!commit.settle(pointer, now) && pointer.isEmpty())",
             "TieringSimulationTest#losesNoRecordAndLeavesNoOrphan",
             "a second tier commit would be pending"),
 

@@ -9,6 +9,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.tier.TierPointer;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +33,8 @@ final class BackupUpkeep {
     private @Nullable Moment checkedAt;
     private volatile boolean rewriting;
 
-    /** The log start when the topic was last seen without tiering. */
-    private long untieredStart;
+    private @Nullable TierUpload rewrite;
+    private long lastLocalStart;
 
     /** Every pass that removes a record changes it. */
     private record Compacted(long endOffset, long sizeBytes) {}
@@ -48,17 +49,18 @@ final class BackupUpkeep {
      * Where the copy should start. It follows the restore points and not the log, because Kafka
      * Streams deletes records that a point in progress has yet to consume.
      */
-    long startOf(TopicImage topic, TierPointer pointer, long localStart) {
-        if (topic.isTiered()) {
-            // Clients read the copy now, and must not see what was deleted.
-            return untieredStart;
-        }
-        untieredStart = localStart;
+    long startOf(TierPointer pointer, long localStart) {
+        lastLocalStart = localStart;
         if (localStart > pointer.endOffset() || (rewriting && localStart == pointer.endOffset())) {
             return localStart;
         }
         long pinned = pins.get().newest(log.id(), pointer).map(TierPointer::startOffset).orElse(0L);
         return Math.min(localStart, Math.max(pinned, purgedEnd(pointer)));
+    }
+
+    /** The log start when the topic was last seen without tiering. */
+    long lastLocalStart() {
+        return lastLocalStart;
     }
 
     PointPins pins() {
@@ -96,7 +98,60 @@ final class BackupUpkeep {
         copied = compacted();
     }
 
+    /**
+     * Call it after a check of the store. If the log is compacted beyond the copy, an earlier
+     * leader may have copied a value whose tombstone this one has removed.
+     */
+    boolean beginRewriteIfUnusable(TierPointer pointer, boolean damaged) {
+        boolean unusable =
+                !pointer.isEmpty() && (damaged || log.compactedEndOffset() > pointer.endOffset());
+        if (unusable) {
+            beginRewrite();
+        }
+        return unusable;
+    }
+
+    /** Whether the log has what a rewrite needs now. Ends the rewrite of an empty copy. */
+    boolean canRewrite(TierPointer pointer, long localStart) {
+        if (pointer.isEmpty()) {
+            endRewrite();
+        }
+        return rewriting
+                && localStart < pointer.endOffset()
+                && log.stableEndOffset() >= pointer.endOffset();
+    }
+
+    /**
+     * The upload that replaces the copy. It starts again if the copy or the log start has moved.
+     */
+    TierUpload resumeRewrite(
+            StoredTier stored,
+            TierPointer pointer,
+            TopicImage topic,
+            long localStart,
+            Supplier<TierKeys.Attempt> attempts,
+            Moment now)
+            throws IOException {
+        if (rewrite == null || !rewrite.resume(pointer, localStart, attempts.get())) {
+            rewrite =
+                    TierUpload.rewrite(
+                            stored,
+                            pointer,
+                            topic.name(),
+                            localStart,
+                            attempts.get(),
+                            now.millis());
+        }
+        return rewrite;
+    }
+
+    /** An upload can be published only once, so a failed attempt needs a new one. */
+    void discardUpload() {
+        rewrite = null;
+    }
+
     void endRewrite() {
+        discardUpload();
         rewriting = false;
     }
 

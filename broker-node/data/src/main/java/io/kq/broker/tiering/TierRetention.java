@@ -8,7 +8,6 @@ import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Invariant;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +35,13 @@ final class TierRetention {
         this.tiers = tiers;
     }
 
-    /** The new log start, if a check is due and some records may go. */
-    OptionalLong nextStart(String topic, RetentionPolicy policy, TierPointer pointer, Moment now)
+    /** Where the tier may start. That is later than now only if a check is due. */
+    long nextStart(String topic, RetentionPolicy policy, TierPointer pointer, Moment now)
             throws ObjectStoreException {
         CompletableFuture<CleanupPlan> earlier = pending;
         boolean planned = earlier != null && earlier.isDone();
         if (!planned && checkedAt != null && !now.isAtLeast(interval, checkedAt)) {
-            return OptionalLong.empty();
+            return pointer.startOffset();
         }
         checkedAt = now;
         pending = null;
@@ -52,7 +51,7 @@ final class TierRetention {
                         : log.planRetention(policy, one -> retainedFrom(one, pointer, now));
         if (!asked.isDone()) {
             pending = asked;
-            return OptionalLong.empty();
+            return pointer.startOffset();
         }
 
         CleanupPlan plan = asked.join();
@@ -62,7 +61,7 @@ final class TierRetention {
                         ? plan.end()
                         : Math.min(plan.end(), retainedFrom(policy, pointer, now));
         if (start <= Math.max(plan.start(), pointer.startOffset())) {
-            return OptionalLong.empty();
+            return pointer.startOffset();
         }
         plan.checkAllows(start, log.id());
         Invariant.checkOrder(
@@ -76,7 +75,7 @@ final class TierRetention {
                 start,
                 policy.retentionMillis(),
                 policy.retentionBytes());
-        return OptionalLong.of(start);
+        return start;
     }
 
     private long retainedFrom(RetentionPolicy policy, TierPointer pointer, Moment now)

@@ -1,5 +1,7 @@
 package io.kq.broker.tiering;
 
+import static java.util.Objects.requireNonNull;
+
 import io.kq.broker.partition.CleanupHold;
 import io.kq.log.io.StorageFaultException;
 import io.kq.log.remote.ObjectStoreException;
@@ -7,43 +9,33 @@ import io.kq.log.remote.format.DamagedObjectException;
 import io.kq.log.remote.format.Manifest;
 import io.kq.log.remote.format.TierKeys;
 import io.kq.log.retention.RetentionPolicy;
-import io.kq.metadata.decision.TierCommit;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.config.TopicConfig;
-import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.protocol.tier.TierPointer;
-import io.kq.runtime.Invariant;
 import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one partition's tier in one leader epoch. Each step starts from the pointer in the image
- * and does one thing, so a commit with an unknown outcome needs no resolution: it is sent again
- * until the image shows it or something later. One thread at a time; blocking.
+ * Writes one partition's objects and manifests in one leader epoch. Each step starts from the
+ * pointer in the image and does one thing. {@link TierRetention} decides what a tiered topic keeps,
+ * and {@link BackupUpkeep} what the backup's copy of any other topic does. One thread at a time;
+ * blocking.
  *
  * <p>Invariants: at most one commit is pending, and retention deletes only committed records.
  */
 final class TierWriter {
-
-    /** Tiering may be turned off and on before the image has shown an accepted commit. */
-    private static final Duration RESEND_AFTER = Duration.ofSeconds(10);
-
-    private static final Duration COMMIT_BACKOFF_MAX = Duration.ofSeconds(2);
 
     private final LedLog log;
     private final TierServices services;
@@ -52,6 +44,7 @@ final class TierWriter {
     private final TierRetention tierRetention;
     private final UploadLag lag;
     private final Backoff backoff;
+    private final PendingCommit commit;
     private final BackupUpkeep backup;
 
     private final ManifestRepair repair = new ManifestRepair();
@@ -61,8 +54,6 @@ final class TierWriter {
     private SweepLimit sweepLimit;
     private volatile PurgeSweep purge;
     private SoftReference<StoredTier> cache = new SoftReference<>(null);
-    private volatile @Nullable Pending pending;
-    private @Nullable TierUpload rewrite;
 
     /** The records before it do not wait for the upload interval. */
     private final AtomicLong urgentEnd = new AtomicLong();
@@ -72,19 +63,6 @@ final class TierWriter {
 
     /** The pointer as its manifest has it; null until this epoch has checked the store. */
     private @Nullable TierPointer listed;
-
-    /** A commit that the image does not show yet, and the condition under which it does. */
-    private record Pending(
-            TierCommit commit,
-            Predicate<TierPointer> isShown,
-            CompletableFuture<Void> reply,
-            Moment sentAt,
-            Moment firstSentAt) {
-
-        boolean isSettled(Optional<TierPointer> pointer) {
-            return pointer.map(isShown::test).orElse(commit instanceof TierCommit.Publish);
-        }
-    }
 
     TierWriter(
             LedLog log,
@@ -102,6 +80,7 @@ final class TierWriter {
                 new TierRetention(log, services.config().retentionInterval(), this::stored);
         this.lag = lag;
         this.backoff = new Backoff("update the remote tier partition=" + log.id());
+        this.commit = new PendingCommit(log, services, backoff);
         this.audit = new CopyAudit(log, services);
         this.sweepLimit = new SweepLimit(log, services);
         this.purge = new PurgeSweep(services);
@@ -134,21 +113,12 @@ final class TierWriter {
 
     /** Whether it waits for the image. Any thread. */
     boolean isCommitting() {
-        return pending != null;
+        return commit.exists();
     }
 
     /** How long the image has not shown its commit, across retries. Any thread. */
     Optional<WorkAge> commitAge(long nowNanos) {
-        return Optional.ofNullable(pending)
-                .filter(sent -> !sent.isSettled(services.image().get().tiers().pointer(log.id())))
-                .map(
-                        sent ->
-                                new WorkAge(
-                                        "",
-                                        Duration.ofNanos(
-                                                Math.max(
-                                                        0,
-                                                        nowNanos - sent.firstSentAt().nanos()))));
+        return commit.age(nowNanos);
     }
 
     /** Does the most urgent thing that is due. */
@@ -164,25 +134,27 @@ final class TierWriter {
                                         ? RetentionPolicy.keepAll()
                                         : retention.apply(one))
                 .ifPresent(policy -> retentionChanges.observe(policy, now));
-        if (topic.isEmpty() || !log.isLeading() || isBackingOff(now)) {
+        if (topic.isEmpty()
+                || !log.isLeading()
+                || !(backoff.isOver(now) || commit.isOverdue(now))) {
             return;
         }
         Optional<TierPointer> pointer = image.tiers().pointer(log.id());
         TierPointer listedBefore = listed;
         try {
-            if (!settle(pointer, now)) {
+            if (!commit.settle(pointer, now)) {
                 return;
             }
             if (pointer.isEmpty()
                     || (pointer.get().isEmpty() && localStart > pointer.get().endOffset())) {
-                advanceStart(localStart, now);
-            } else if (!trimCopy(topic.get(), pointer.get(), localStart, now)
-                    && !(topic.get().isTiered()
-                            && retain(topic.get(), pointer.get(), localStart, now))) {
-                maintain(topic.get(), pointer.get(), localStart, now);
+                commit.advanceStart(localStart, now);
+            } else if (topic.get().isTiered()) {
+                stepTier(topic.get(), pointer.get(), localStart, now);
+            } else {
+                stepBackup(topic.get(), pointer.get(), localStart, now);
             }
             // A check of the store or a commit in flight does not end a failure of the uploads.
-            if (pending == null && Objects.equals(listed, listedBefore)) {
+            if (!commit.exists() && Objects.equals(listed, listedBefore)) {
                 backoff.succeeded();
             }
         } catch (IOException
@@ -198,103 +170,101 @@ final class TierWriter {
     }
 
     /**
-     * The long backoffs are for the store. A commit must follow soon after a controller returns.
+     * The store has the only copy of a tiered topic's old records, so its retention applies there.
      */
-    private boolean isBackingOff(Moment now) {
-        Pending sent = pending;
-        return !backoff.isOver(now)
-                && (sent == null || !now.isAtLeast(COMMIT_BACKOFF_MAX, sent.sentAt()));
-    }
-
-    /** Whether no commit is pending any more. */
-    private boolean settle(Optional<TierPointer> pointer, Moment now) {
-        Pending sent = pending;
-        if (sent == null || sent.isSettled(pointer)) {
-            if (sent != null && sent.commit() instanceof TierCommit.Publish) {
-                backoff.succeeded();
-            }
-            pending = null;
-            return true;
-        }
-        Throwable failure = sent.reply().handle((done, thrown) -> thrown).getNow(null);
-        if (failure != null) {
-            backoff.failed(RejectionCodec.fromThrowable(failure), now);
-        }
-        if (failure != null
-                || (sent.reply().isDone() && now.isAtLeast(RESEND_AFTER, sent.sentAt()))) {
-            send(sent.commit(), sent.isShown(), now);
-        }
-        return false;
-    }
-
-    private void send(TierCommit commit, Predicate<TierPointer> isShown, Moment now) {
-        Pending earlier = pending;
-        Invariant.check(
-                earlier == null || earlier.commit().equals(commit),
-                "a second tier commit would be pending: %s",
-                commit);
-        Moment first = earlier == null ? now : earlier.firstSentAt();
-        pending = new Pending(commit, isShown, services.commits().apply(commit), now, first);
-    }
-
-    private void advanceStart(long offset, Moment now) {
-        send(
-                new TierCommit.AdvanceStart(log.id(), log.leaderEpoch(), offset),
-                shown -> shown.startOffset() >= offset,
-                now);
-    }
-
-    /** A backed-up topic applies its retention locally. Returns whether the start moves. */
-    private boolean trimCopy(TopicImage topic, TierPointer pointer, long localStart, Moment now) {
-        long start = backup.startOf(topic, pointer, localStart);
-        if (start > pointer.startOffset()) {
-            advanceStart(start, now);
-        }
-        return start > pointer.startOffset();
-    }
-
-    /** Applies a tiered topic's total retention. Returns whether the start moves. */
-    private boolean retain(TopicImage topic, TierPointer pointer, long localStart, Moment now)
+    private void stepTier(TopicImage topic, TierPointer pointer, long localStart, Moment now)
             throws IOException {
+        backup.endRewrite();
+        // Clients read a former backup copy now, and must not see what was deleted.
+        if (advanceStart(backup.lastLocalStart(), pointer, now)) {
+            return;
+        }
         long deleted = Math.min(pointer.startOffset(), log.highWatermark());
         if (deleted > localStart) {
             log.deleteBefore(deleted);
         }
-        if (repair.isRebuilding() || repair.isCheckDue(now)) {
-            return false;
+        if (!repair.isRebuilding()
+                && !repair.isCheckDue(now)
+                && advanceStart(
+                        tierRetention.nextStart(topic.name(), retention.apply(topic), pointer, now),
+                        pointer,
+                        now)) {
+            return;
         }
-        OptionalLong start =
-                tierRetention.nextStart(topic.name(), retention.apply(topic), pointer, now);
-        start.ifPresent(offset -> advanceStart(offset, now));
-        return start.isPresent();
+
+        if (isStoreCheckDue(pointer, now)) {
+            checkStore(topic, pointer, now);
+        } else if (repair.isRebuilding()) {
+            rebuild(pointer, now);
+        } else {
+            if (isAuditDue(pointer, now)) {
+                audit.step(pointer, false, now);
+            }
+            if (!purge(topic, pointer, now)) {
+                boolean copies = !TopicConfig.REMOTE_LOG_COPY_DISABLE.flag(topic.configs());
+                upload(topic, pointer, localStart, copies, now);
+            }
+        }
     }
 
-    private void maintain(TopicImage topic, TierPointer pointer, long localStart, Moment now)
+    /**
+     * The log has all records of a backed-up topic, so its copy follows it and is repaired from it.
+     */
+    private void stepBackup(TopicImage topic, TierPointer pointer, long localStart, Moment now)
             throws IOException {
-        TierPointer known = listed;
-        if (known == null || known.generation() != pointer.generation() || repair.isCheckDue(now)) {
-            checkStore(topic, pointer, now);
+        if (advanceStart(backup.startOf(pointer, localStart), pointer, now)) {
+            return;
+        }
+        if (isStoreCheckDue(pointer, now)) {
+            if (checkStore(topic, pointer, now)
+                    && backup.beginRewriteIfUnusable(pointer, repair.isRebuilding())) {
+                repair.end();
+            }
             return;
         }
         if (repair.isRebuilding()) {
             rebuild(pointer, now);
             return;
         }
-        if (!topic.isTiered()) {
-            backup.check(topic, stored(pointer), pointer, services.config().uploadInterval(), now);
-        }
+
+        backup.check(topic, stored(pointer), pointer, services.config().uploadInterval(), now);
         if (!backup.isRewriting()) {
-            auditAndPurge(topic, pointer, known.startOffset(), now);
-            if (pending != null) {
+            if (isAuditDue(pointer, now) && !audit.step(pointer, true, now)) {
+                backup.beginRewrite();
+            }
+            if (purge(topic, pointer, now)) {
                 return;
             }
         }
-        if (backup.isRewriting()) {
+        if (!backup.isRewriting()) {
+            upload(topic, pointer, localStart, true, now);
+        } else if (backup.canRewrite(pointer, localStart) && ownership.check(now)) {
             rewrite(topic, pointer, localStart, now);
-            return;
         }
-        boolean uploadDue = isUploadDue(topic, pointer, localStart, now);
-        if (uploadDue || isTrimDue(known, pointer, now) || sweep.needsCommit(pointer)) {
+    }
+
+    /** Returns whether the start moves. */
+    private boolean advanceStart(long offset, TierPointer pointer, Moment now) {
+        if (offset > pointer.startOffset()) {
+            commit.advanceStart(offset, now);
+        }
+        return commit.exists();
+    }
+
+    private boolean isStoreCheckDue(TierPointer pointer, Moment now) {
+        return listed == null
+                || listed.generation() != pointer.generation()
+                || repair.isCheckDue(now);
+    }
+
+    /** {@code copies}: whether the topic allows new objects. */
+    private void upload(
+            TopicImage topic, TierPointer pointer, long localStart, boolean copies, Moment now)
+            throws IOException {
+        boolean uploadDue = isUploadDue(topic, pointer, localStart, copies, now);
+        if (uploadDue
+                || isTrimDue(requireNonNull(listed), pointer, now)
+                || sweep.needsCommit(pointer)) {
             if (ownership.check(now)) {
                 StoredTier stored = stored(pointer);
                 // Under constant uploads the sweep would otherwise never get its turn.
@@ -316,18 +286,17 @@ final class TierWriter {
         }
     }
 
-    private void auditAndPurge(
-            TopicImage topic, TierPointer pointer, long manifestStart, Moment now)
-            throws IOException {
-        if (audit.isDue(now)
+    private boolean isAuditDue(TierPointer pointer, Moment now) throws ObjectStoreException {
+        return audit.isDue(now)
                 && log.stableEndOffset() >= pointer.endOffset()
-                && ownership.check(now)
-                && !audit.step(pointer, !topic.isTiered(), now)) {
-            backup.beginRewrite();
-        }
+                && ownership.check(now);
+    }
+
+    /** Returns whether it has replaced the manifest. */
+    private boolean purge(TopicImage topic, TierPointer pointer, Moment now) throws IOException {
         long purgedEnd = backup.purgedEnd(pointer);
         if (services.image().get().brokerConfigs().backsUp()
-                && purgedEnd <= manifestStart
+                && purgedEnd <= requireNonNull(listed).startOffset()
                 && purge.isDue(purgedEnd, now)
                 && ownership.check(now)) {
             Optional<Manifest> next = purge.step(stored(pointer), pointer, topic.name(), now);
@@ -335,6 +304,7 @@ final class TierWriter {
                 replaceManifest(next.get(), pointer, now);
             }
         }
+        return commit.exists();
     }
 
     private boolean isSweepDue(TopicImage topic, TierPointer pointer, Moment now)
@@ -368,35 +338,16 @@ final class TierWriter {
     /** Copies one more object of the log, and commits them all after the last. */
     private void rewrite(TopicImage topic, TierPointer pointer, long localStart, Moment now)
             throws IOException {
-        if (pointer.isEmpty() || topic.isTiered()) {
-            rewrite = null;
+        TierUpload upload =
+                backup.resumeRewrite(
+                        stored(pointer), pointer, topic, localStart, () -> attempt(pointer), now);
+        if (upload.isComplete()) {
+            backup.discardUpload();
+            publish(stored(pointer), upload, pointer, OptionalLong.empty(), now);
             backup.endRewrite();
-            return;
-        }
-        if (localStart >= pointer.endOffset()
-                || log.stableEndOffset() < pointer.endOffset()
-                || !ownership.check(now)) {
-            return;
-        }
-        TierUpload upload = rewrite;
-        if (upload == null || !upload.resume(pointer, localStart, attempt(pointer))) {
-            upload =
-                    TierUpload.rewrite(
-                            stored(pointer),
-                            pointer,
-                            topic.name(),
-                            localStart,
-                            attempt(pointer),
-                            now.millis());
-            rewrite = upload;
-        }
-        if (!upload.isComplete()) {
+        } else {
             upload.addNext(log, localStart, services.config().objectBytes());
-            return;
         }
-        rewrite = null;
-        publish(stored(pointer), upload, pointer, OptionalLong.empty(), now);
-        backup.endRewrite();
     }
 
     /** An upload that comes soon drops the expired objects too, which saves a manifest. */
@@ -419,10 +370,11 @@ final class TierWriter {
         return stored;
     }
 
-    private void checkStore(TopicImage topic, TierPointer pointer, Moment now)
+    /** Returns false if this cluster does not own the store. */
+    private boolean checkStore(TopicImage topic, TierPointer pointer, Moment now)
             throws ObjectStoreException {
         if (!ownership.check(now)) {
-            return;
+            return false;
         }
         cache.clear();
         StoredTier stored = stored(pointer);
@@ -446,14 +398,7 @@ final class TierWriter {
         listed =
                 TierPointer.initial(
                         pointer.generation(), unread ? 0 : stored.manifest(pointer).startOffset());
-        // A backup is repaired from the log. And if the log is compacted beyond it, an earlier
-        // leader may have copied a value whose tombstone this one has removed.
-        if (!topic.isTiered()
-                && !pointer.isEmpty()
-                && (repair.isRebuilding() || log.compactedEndOffset() > pointer.endOffset())) {
-            repair.end();
-            backup.beginRewrite();
-        }
+        return true;
     }
 
     private void rebuild(TierPointer pointer, Moment now) throws IOException {
@@ -478,14 +423,14 @@ final class TierWriter {
     }
 
     private boolean isUploadDue(
-            TopicImage topic, TierPointer pointer, long localStart, Moment now) {
+            TopicImage topic, TierPointer pointer, long localStart, boolean copies, Moment now) {
         long end = pointer.endOffset();
         long stable = log.stableEndOffset();
         if (localStart > end) {
             return stable > localStart || localStart == log.logEndOffset();
         }
         return stable > end
-                && !(topic.isTiered() && TopicConfig.REMOTE_LOG_COPY_DISABLE.flag(topic.configs()))
+                && copies
                 && (urgentEnd.get() > end
                         || backup.isUploadUrgent(
                                 topic, lag.age(end, now.nanos()), services.image().get())
@@ -526,11 +471,6 @@ final class TierWriter {
                 .ifPresent(names -> sweep.expectSuperseded(pointer.sequence() + 1, names));
         untrimmedSince = null;
         listed = next;
-        send(
-                new TierCommit.Publish(log.id(), log.leaderEpoch(), next),
-                shown ->
-                        shown.generation() != pointer.generation()
-                                || shown.sequence() > pointer.sequence(),
-                now);
+        commit.publish(pointer, next, now);
     }
 }
