@@ -8,9 +8,9 @@ import io.kq.runtime.Invariant;
 import java.util.List;
 
 /**
- * Moves the local start of a leader's log, which its followers then follow. Any thread; blocks.
+ * Advances a leader's local log start offset, which its followers adopt. Any thread; blocks.
  *
- * @param startMoved run when there is a later start to be told of
+ * @param startMoved notifies the followers of a new start offset
  */
 public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved) {
 
@@ -19,7 +19,7 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
      *
      * @param offset at most the high watermark
      * @return the local start offset
-     * @throws RejectedException NOT_LEADER, and what {@link PartitionLog#deleteRecords} refuses
+     * @throws RejectedException NOT_LEADER, and as {@link PartitionLog#deleteRecords}
      */
     public long deleteBefore(long offset) {
         reads.checkLeading();
@@ -36,7 +36,7 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         return count == 0 ? start : Math.max(start, segments.get(count - 1).endOffset());
     }
 
-    /** Deletes what the policy of a topic without tiering lets go of, within the plan. */
+    /** Deletes the expired segments of a topic without tiering, within the plan. */
     void retain(RetentionPolicy policy, CleanupPlan plan, long nowMillis) {
         long before = log.logStartOffset();
         long end = Math.min(plan.end(), reads.highWatermark());
@@ -46,7 +46,7 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         }
     }
 
-    /** Deletes what local retention lets go of, as far as the committed tier reaches (rule 49). */
+    /** Applies local retention, but only to records in the committed tier (rule 49). */
     void retainUploaded(RetentionPolicy policy, long nowMillis) {
         long uploaded = reads.tier().map(TierPointer::endOffset).orElse(0L);
         long start = log.logStartOffset();

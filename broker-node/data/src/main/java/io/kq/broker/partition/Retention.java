@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Applies their topics' retention to the hosted partitions. On the registry's loop. */
+/** Applies retention to this node's partitions. Runs on the registry's event loop. */
 record Retention(
         Supplier<MetadataImage> image,
         Supplier<TopicSettings> settings,
@@ -23,15 +23,15 @@ record Retention(
 
     private static final Logger LOGGER = LoggerFactory.getLogger(Retention.class);
 
-    /** Only a leader does: a follower's log starts where its leader's does. */
-    void apply(HostedPartition here) {
-        PartitionLeader leader = here.leader();
+    /** Does nothing on a follower, which adopts its leader's log start offset. */
+    void apply(HostedPartition partition) {
+        PartitionLeader leader = partition.leader();
         if (leader == null) {
             return;
         }
 
         onFiles(
-                here,
+                partition,
                 leader,
                 topic -> {
                     if (topic.isTiered()) {
@@ -41,13 +41,13 @@ record Retention(
                                 .retainUploaded(
                                         settings.get().localRetention(topic), clock.epochMillis());
                     } else {
-                        retain(here, leader, topic);
+                        retain(partition, leader, topic);
                     }
                 });
     }
 
-    /** The files are not busy while other nodes are asked, or a change of role would wait too. */
-    private void retain(HostedPartition here, PartitionLeader leader, TopicImage topic) {
+    /** Releases the partition's files while it asks other nodes, so a role change need not wait. */
+    private void retain(HostedPartition partition, PartitionLeader leader, TopicImage topic) {
         LogTrimming trimming = leader.reads().trimming();
         long nowMillis = clock.epochMillis();
         CompletableFuture<CleanupPlan> planned =
@@ -63,11 +63,12 @@ record Retention(
         }
 
         var unused =
-                planned.thenComposeAsync(plan -> here.files().thenApply(idle -> plan), loop::submit)
+                planned.thenComposeAsync(
+                                plan -> partition.files().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(
                                 plan ->
                                         onFiles(
-                                                here,
+                                                partition,
                                                 leader,
                                                 current -> carryOut(plan, leader, current)),
                                 loop::submit);
@@ -82,19 +83,20 @@ record Retention(
         }
     }
 
-    /** Skips a partition whose files are busy; the next round gets it. */
-    private void onFiles(HostedPartition here, PartitionLeader leader, Consumer<TopicImage> work) {
+    /** Skips a partition whose files are busy; the next check retries it. */
+    private void onFiles(
+            HostedPartition partition, PartitionLeader leader, Consumer<TopicImage> work) {
         TopicImage topic = image.get().topic(leader.topicId()).orElse(null);
-        if (topic != null && leader.isLeading() && here.files().isDone()) {
-            here.filesBusyUntil(
+        if (topic != null && leader.isLeading() && partition.files().isDone()) {
+            partition.filesBusyUntil(
                     CompletableFuture.runAsync(() -> work.accept(topic), files)
-                            .exceptionally(e -> failed(here, e)));
+                            .exceptionally(e -> failed(partition, e)));
         }
     }
 
-    private static @Nullable Void failed(HostedPartition here, Throwable failure) {
-        if (!Bugs.reportIfBug("Failed to apply retention partition=" + here.name(), failure)) {
-            LOGGER.warn("Could not delete old records partition={}", here.name(), failure);
+    private static @Nullable Void failed(HostedPartition partition, Throwable failure) {
+        if (!Bugs.reportIfBug("Failed to apply retention partition=" + partition.name(), failure)) {
+            LOGGER.warn("Failed to delete expired records partition={}", partition.name(), failure);
         }
         return null;
     }

@@ -122,8 +122,7 @@ final class CompactionHolds {
 
     private CompletableFuture<Long> firstUnclaimed(
             TopicImage topic, Readers readers, HoldPolicy policy, long releasedEnd) {
-        if (readers.groups().isEmpty()
-                && policy.awaitsGroups(topic, readers.lookup().image(), clock.epochMillis())) {
+        if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(0L);
         }
         return policy.keepsUnclaimed(topic) && policy.stored().isPresent()

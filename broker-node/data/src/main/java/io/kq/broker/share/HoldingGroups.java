@@ -99,6 +99,13 @@ final class HoldingGroups {
     record Readers(Lookup lookup, List<Group> groups, long claimedFrom) {
 
         /**
+         * Whether this is a copy that keeps every record, because none of its groups has arrived.
+         */
+        boolean awaitsGroups(TopicImage topic, HoldPolicy policy, long nowMillis) {
+            return groups.isEmpty() && policy.awaitsGroups(topic, lookup.image(), nowMillis);
+        }
+
+        /**
          * Where a search for unclaimed jobs ends. A group that has not responded holds them all.
          */
         long unclaimedEnd(long end) {

@@ -139,8 +139,7 @@ final class RetentionHolds {
 
     private CompletableFuture<Long> firstUnclaimed(
             TopicImage topic, Readers readers, HoldPolicy policy, Expiry expiry) {
-        if (readers.groups().isEmpty()
-                && policy.awaitsGroups(topic, readers.lookup().image(), clock.epochMillis())) {
+        if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(leader.reads().logStartOffset());
         }
         long end = readers.unclaimedEnd(expiry.end());

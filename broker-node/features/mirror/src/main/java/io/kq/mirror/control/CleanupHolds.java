@@ -1,7 +1,7 @@
 package io.kq.mirror.control;
 
 import io.kq.broker.partition.CleanupHold;
-import io.kq.broker.partition.SourceHold;
+import io.kq.broker.partition.MirrorHolds;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.compare.Effects;
@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts and ends each {@link CleanupHold} and {@link SourceHold}. The deletions wait instead of
- * the copying, because a record that was never copied is lost at a failover.
+ * Starts and ends the {@link MirrorHolds}. The deletions wait instead of the copying, because a
+ * record that was never copied is lost at a failover.
  */
 record CleanupHolds(Target target) {
 
@@ -34,11 +34,11 @@ record CleanupHolds(Target target) {
                 && !target.link().selection().skipped().contains(Part.TOPIC_CONFIGS);
     }
 
-    /** Moves each {@link SourceHold} to the source's log start. It ends with the source's topic. */
+    /** Moves each hold to the source's log start. It ends with the source's topic. */
     void followSourceStarts(Round round) {
         List<TopicImage> held =
                 target.topics().stream()
-                        .filter(topic -> SourceHold.appliesTo(topic, target.image()))
+                        .filter(topic -> MirrorHolds.followsSourceStart(topic, target.image()))
                         .toList();
         if (held.isEmpty()) {
             return;

@@ -3,9 +3,7 @@ package io.kq.mirror.control;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.broker.partition.CleanupHold;
 import io.kq.broker.partition.MirrorHolds;
-import io.kq.broker.partition.SourceHold;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.image.TopicImage;
@@ -351,13 +349,13 @@ class StaleConfigsTest {
                 policy ->
                         policy.retentionMillis() >= 0 ? 100 : policy.retentionBytes() >= 0 ? 10 : 0;
         TopicImage topic = west.topic("events");
-        RetentionPolicy policy =
-                CleanupHold.applies(topic, west.image())
-                        ? RetentionPolicy.keepAll()
-                        : TopicSettings.BUILT_IN.retention(topic);
+        RetentionPolicy policy = TopicSettings.BUILT_IN.retention(topic);
         return Math.min(
                 log.applyAsLong(policy),
-                SourceHold.of(new TopicIdPartition(topic.id(), 0), policy, west.image())
-                        .deletableEnd(log::applyAsLong));
+                MirrorHolds.deletableEnd(
+                        new TopicIdPartition(topic.id(), 0),
+                        policy,
+                        west.image(),
+                        log::applyAsLong));
     }
 }
