@@ -46,11 +46,11 @@ class LimitsDocumentTest {
             Groups in a shard=metadata.coordinator.GroupDecisions#GROUPS_MAX
             Coordination shards=metadata.raft.RatisMachines#SHARDS_MAX
             Group, instance=broker.request.group.GroupLimits#NAME_CHARS_MAX
-            Metadata of a committed=broker.request.group.GroupLimits#METADATA_BYTES_MAX
+            Metadata of a committed=broker.request.group.GroupLimits#METADATA_CHARS_MAX
             Topics in a subscription=broker.request.group.GroupLimits#TOPICS_MAX
-            Topic pattern=broker.request.group.GroupLimits#PATTERN_CHARS_MAX
-            Product of the counted=broker.request.group.GroupLimits#REPETITIONS_MAX
-            Elements of a topic pattern=broker.request.group.GroupLimits#PATTERN_WIDTH_MAX
+            Topic pattern=broker.request.group.PatternChecks#BYTES_MAX
+            Product of the counted=broker.request.group.PatternChecks#REPETITIONS_MAX
+            Elements of a topic pattern=broker.request.group.PatternChecks#WIDTH_MAX
             Different topic patterns=metadata.group.PatternLimits#PATTERNS_MAX
             Pattern matches=metadata.group.PatternLimits#MATCHES_MAX
             Listings of transactional=broker.NodeTransactions#PATTERN_LISTINGS_MAX

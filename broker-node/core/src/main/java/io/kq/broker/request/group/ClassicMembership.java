@@ -16,12 +16,8 @@ import io.kq.metadata.group.MemberInfo.Timeouts;
 import io.kq.metadata.heartbeat.MemberHeartbeat;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Membership in classic groups. Every method throws a {@link RejectedException} if the request is
@@ -29,20 +25,17 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClassicMembership {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ClassicMembership.class);
-
     private static final int PROTOCOLS_MAX = 100;
 
     /** Limited because the coordinator searches the whole group for each instance id. */
     private static final int LEAVING_MAX = 10_000;
 
-    private static final long WARNING_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-
     private final Coordinators coordinators;
     private final MemberIds memberIds;
     private final GroupSettings settings;
-    private final Clock clock;
-    private final AtomicLong nextWarningNanos;
+
+    /** The response to a join has no field for a message, so only the log can name the cause. */
+    private final JoinWarnings warnings;
 
     /**
      * A JoinGroup request, not yet validated.
@@ -63,8 +56,7 @@ public final class ClassicMembership {
         this.coordinators = coordinators;
         this.memberIds = memberIds;
         this.settings = settings;
-        this.clock = clock;
-        this.nextWarningNanos = new AtomicLong(clock.nanoTime());
+        this.warnings = new JoinWarnings("classic", clock);
     }
 
     /** Completes when the member is in a generation, which may take the rebalance timeout. */
@@ -79,7 +71,8 @@ public final class ClassicMembership {
         return response.whenComplete(
                 (joined, failure) -> {
                     if (failure != null) {
-                        Retries.rejection(failure).ifPresent(why -> warn(context, join, why));
+                        Retries.rejection(failure)
+                                .ifPresent(why -> warnings.rejected(context, join.groupId(), why));
                     }
                 });
     }
@@ -116,22 +109,6 @@ public final class ClassicMembership {
                 join.version(),
                 GroupLimits.displayable(join.reason()),
                 settings.classic());
-    }
-
-    /** The response to a join has no field for a message, so only the log can name the cause. */
-    private void warn(RequestContext context, Join join, RejectedException error) {
-        long now = clock.nanoTime();
-        long next = nextWarningNanos.get();
-        if (!error.code().isRetriable()
-                && now - next >= 0
-                && nextWarningNanos.compareAndSet(next, now + WARNING_INTERVAL_NANOS)) {
-            LOG.warn(
-                    "Rejected a join of a classic group group={} address={} error={} cause={}",
-                    join.groupId(),
-                    context.caller().address(),
-                    error.code(),
-                    error.getMessage());
-        }
     }
 
     /** Completes when the leader's assignment is committed. */

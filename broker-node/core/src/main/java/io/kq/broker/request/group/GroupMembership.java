@@ -32,6 +32,7 @@ public final class GroupMembership {
     private final MemberIds memberIds;
     private final GroupSettings settings;
     private final PollingMembers polling;
+    private final JoinWarnings warnings;
 
     GroupMembership(
             Coordinators coordinators,
@@ -39,13 +40,15 @@ public final class GroupMembership {
             NegativeOffsets negatives,
             MemberIds memberIds,
             GroupSettings settings,
-            PollingMembers polling) {
+            PollingMembers polling,
+            JoinWarnings warnings) {
         this.coordinators = coordinators;
         this.partitions = partitions;
         this.negatives = negatives;
         this.memberIds = memberIds;
         this.settings = settings;
         this.polling = polling;
+        this.warnings = warnings;
     }
 
     /**
@@ -134,7 +137,13 @@ public final class GroupMembership {
                             + " group.protocol=classic.");
         }
         Optional<Set<String>> topics = changes.topicNames().map(GroupLimits::possibleTopicNames);
-        changes.topicPattern().ifPresent(GroupLimits::topicPattern);
+        try {
+            changes.topicPattern().ifPresent(GroupLimits::topicPattern);
+        } catch (RejectedException invalid) {
+            // librdkafka does not show the response's message.
+            warnings.rejected(context, heartbeat.groupId(), invalid);
+            throw invalid;
+        }
         changes.assignor().ifPresent(GroupLimits::assignor);
         GroupLimits.name("instance_id", heartbeat.instanceId());
         requireConsistent(heartbeat);
