@@ -44,6 +44,7 @@ SCRIPTS = {
     "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
     "console-sso": ("all", "system-tests/console/sso.sh"),
     "kafka-tools": ("all", "system-tests/kafka-tools.sh"),
+    "platformatic": ("all", "system-tests/clients/run.sh platformatic platformatic_848"),
     "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
     "mirror-sources": ("all", "system-tests/mirror.sh"),
     "migration": ("all", "system-tests/migration.sh"),

@@ -15,14 +15,14 @@ from_maven() { # from_maven GROUP ARTIFACT VERSION CLASS: leaves the jars and th
   [[ $class -nt $here/$4.java && $class -nt $here/Lines.java ]] ||
     javac -proc:none -cp "$directory/*" -d "$directory" "$here/$4.java" "$here/Lines.java"
 }
-from_conda_forge() { # from_conda_forge DIRECTORY PACKAGE...
-  [[ -x $1/bin/python ]] || micromamba create -q -y -p "$1" --override-channels -c conda-forge "${@:2}"
+from_conda_forge() { # from_conda_forge DIRECTORY PROGRAM PACKAGE...
+  [[ -x $1/bin/$2 ]] || micromamba create -q -y -p "$1" --override-channels -c conda-forge "${@:3}"
 }
 from_npm() {
   local directory=$tools/node
-  mkdir -p "$directory" && cp "$here"/{package.json,package-lock.json,.npmrc,kafkajs_client.mjs} "$directory" || return
+  mkdir -p "$directory" && cp "$here"/{package.json,package-lock.json,.npmrc,*.mjs} "$directory" || return
   cmp -s "$here/package-lock.json" "$directory/installed" ||
-    { npm ci --silent --prefix "$directory" && cp "$here/package-lock.json" "$directory/installed"; }
+    { npm ci --silent --ignore-scripts --prefix "$directory" && cp "$here/package-lock.json" "$directory/installed"; }
 }
 build_sarama() {
   from_debian golang-go golang-github-shopify-sarama-dev &&

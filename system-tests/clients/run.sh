@@ -25,7 +25,7 @@ tools=$root/system-tests/target/clients
 . "$here/install.sh"
 
 all=(kcat kafka_python confluent_old confluent confluent_848 kafkajs sarama java_2 java_3 java_4 java_4_848 spring
-  confluent_old_transactions confluent_transactions recovery)
+  platformatic platformatic_848 confluent_old_transactions confluent_transactions recovery)
 quick=(kcat kafka_python kafkajs java_2)
 is_quick=
 records=1000
@@ -179,6 +179,28 @@ exercise_recovery() {
   check "a rebalance completes after a heartbeat has timed out" quietly recovery_case lost_response
 }
 
+# The client fetches both partitions in one request. If only one leader moves, it retries that request at the same node.
+stream_survives_a_leader_move() { # stream_survives_a_leader_move TOPIC CLIENT...
+  local reader
+  "$KQ" topics --create --topic "$1" --replica-assignment 0:1:2,0:1:2 && grpc_writes "$1" none before || return
+  : >"$work/$1.read"
+  timeout "$seconds_max" "${@:2}" "$KQ_BOOTSTRAP_SERVER" consume "$1" "$1" $((2 * records)) >>"$work/$1.read" &
+  reader=$!
+  while (($(wc -l <"$work/$1.read") < records)) && kill -0 "$reader"; do sleep 0.1; done
+  if ! { "$KQ" reassign --execute --topic "$1" --partition 1 --replicas 1,0,2 --wait &&
+    "$KQ" leaders --elect --election-type preferred --topic "$1" --partition 1 && grpc_writes "$1" none after; }; then
+    kill "$reader"
+  fi
+  wait "$reader" && same_per_key "$work/$1.sent" "$work/$1.read"
+}
+exercise_platformatic() { # exercise_platformatic NAME CODECS LOGINS
+  local client=("$tools/nodejs-24/bin/node" "$tools/node/platformatic_client.mjs")
+  installed from_npm && installed from_conda_forge "$tools/nodejs-24" node nodejs=24 || return
+  exercise "$@" "${client[@]}"
+  use_plaintext_cluster
+  check "a stream of $1 survives when one of its leaders moves" quietly stream_survives_a_leader_move "$1-moved" "${client[@]}"
+}
+
 every_codec="none gzip snappy zstd lz4"
 without_token="certificate PLAIN SCRAM-SHA-256 SCRAM-SHA-512"
 every_login="$without_token OAUTHBEARER"
@@ -189,7 +211,7 @@ exercise_java() { # exercise_java NAME CODECS LOGINS GROUP ARTIFACT VERSION CLAS
 exercise_kafka_clients() { # exercise_kafka_clients NAME CODECS LOGINS VERSION
   exercise_java "${@:1:3}" org.apache.kafka kafka-clients "$4" JavaClient
 }
-has_confluent() { installed from_conda_forge "$tools/confluent" python=3.12 python-confluent-kafka=2.14.0; }
+has_confluent() { installed from_conda_forge "$tools/confluent" python python=3.12 python-confluent-kafka=2.14.0; }
 exercise_confluent() { # exercise_confluent NAME CODECS LOGINS
   has_confluent && exercise "$@" "$tools/confluent/bin/python" "$here/confluent_client.py"
 }
@@ -210,6 +232,8 @@ claim_confluent_old_transactions() {
 }
 claim_confluent_transactions() { has_confluent && exercise_transactions confluent "$tools/confluent/bin/python"; }
 claim_kafkajs() { installed from_npm && exercise kafkajs "none gzip" "$every_login" node "$tools/node/kafkajs_client.mjs"; }
+claim_platformatic() { exercise_platformatic platformatic "$every_codec" "$every_login"; }
+claim_platformatic_848() { GROUP_PROTOCOL=consumer exercise_platformatic platformatic-848 lz4 SCRAM-SHA-512; }
 claim_recovery() { has_confluent && installed from_npm && exercise_recovery; }
 claim_sarama() { installed build_sarama && exercise sarama "none gzip snappy lz4" "certificate PLAIN" "$tools/sarama"; }
 claim_java_2() { exercise_kafka_clients java-2 "$every_codec" "$without_token" 2.7.2; }
