@@ -64,56 +64,64 @@ public final class PartitionLimits {
     }
 
     /**
-     * Checks that every node can keep the metadata of {@code added} more partitions.
+     * Checks that every node can keep the metadata of {@code added} more partitions. Of several
+     * limits that a request exceeds, the error names the lowest.
      *
      * @throws RejectedException LIMIT_EXCEEDED
      */
     void checkCluster(int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
         long total = (long) loads.partitions() + added;
-        for (int brokerId : image.brokers().keySet()) {
-            int limit = of(brokerId).partitionsMax();
-            if (total > limit) {
-                throw exceeded(
-                        "The cluster would have " + total + " partitions",
-                        brokerId,
-                        CLUSTER_SETTING,
-                        limit,
-                        "Delete topics");
-            }
+        Optional<Integer> smallest =
+                image.brokers().keySet().stream()
+                        .min(Comparator.comparingInt(id -> of(id).partitionsMax()));
+        long clusterLimit =
+                smallest.isPresent() ? of(smallest.get()).partitionsMax() : Long.MAX_VALUE;
+        long heapLimit = sharedHeapLimit(replicationFactor, image);
+        long limit = Math.min(clusterLimit, heapLimit);
+        if (total <= limit) {
+            return;
         }
-        checkSharedHeap(added, replicationFactor, loads, image);
+        rejectIfBrokersHoldFewer(limit, added, replicationFactor, loads, image);
+        if (heapLimit < clusterLimit) {
+            throw sharedHeapExceeded(total, heapLimit);
+        }
+        throw exceeded(
+                "The cluster would have " + total + " partitions",
+                smallest.orElseThrow(),
+                CLUSTER_SETTING,
+                (int) clusterLimit,
+                "Delete topics");
     }
 
     /**
-     * Checks the shared heap budget. The controller's node represents all nodes, and is assumed to
-     * host as many replicas as an average broker.
+     * The partitions that fit the shared heap budget; unlimited if it does not lower the
+     * controller's own limit. The controller's node represents all nodes, and is assumed to host as
+     * many replicas as an average broker.
      */
-    private void checkSharedHeap(
-            int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
-        long total = (long) loads.partitions() + added;
+    private long sharedHeapLimit(int replicationFactor, MetadataImage image) {
         long hostCount = Math.max(replicationFactor, image.replicaHosts().size());
         long bytesEach =
                 HeapCost.PARTITION
                         + (long) HeapCost.REPLICA * replicationFactor / Math.max(1, hostCount);
         long limit = heap.limit(committedCount.getAsInt(), assumed.partitionsMax(), bytesEach);
-        if (total > limit && limit < assumed.partitionsMax()) {
-            rejectIfBrokersHoldFewer(limit, added, replicationFactor, loads, image);
-            throw new RejectedException(
-                            ErrorCode.LIMIT_EXCEEDED,
-                            "The cluster would have "
-                                    + total
-                                    + " partitions; the limit is "
-                                    + limit
-                                    + ", because partitions, groups and other stores use up "
-                                    + SHARED_SETTING
-                                    + ". Delete topics or groups, or give the voters more heap"
-                                    + " (KQ_HEAP_OPTS).")
-                    .with("limit", Long.toString(limit))
-                    .with("setting", SHARED_SETTING);
-        }
+        return limit < assumed.partitionsMax() ? limit : Long.MAX_VALUE;
     }
 
-    /** Of two limits that a request exceeds, the error names the lower one. */
+    private static RejectedException sharedHeapExceeded(long total, long limit) {
+        return new RejectedException(
+                        ErrorCode.LIMIT_EXCEEDED,
+                        "The cluster would have "
+                                + total
+                                + " partitions; the limit is "
+                                + limit
+                                + ", because partitions, groups and other stores use up "
+                                + SHARED_SETTING
+                                + ". Delete topics or groups, or give the voters more heap"
+                                + " (KQ_HEAP_OPTS).")
+                .with("limit", Long.toString(limit))
+                .with("setting", SHARED_SETTING);
+    }
+
     private void rejectIfBrokersHoldFewer(
             long limit, int added, int replicationFactor, BrokerLoads loads, MetadataImage image) {
         List<Integer> hosts = image.replicaHosts().stream().map(BrokerImage::id).toList();

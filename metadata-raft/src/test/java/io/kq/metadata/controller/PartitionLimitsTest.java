@@ -217,6 +217,24 @@ class PartitionLimitsTest {
     }
 
     @Test
+    void errorNamesTheLowestOfTheLimitsThatARequestExceeds() {
+        assertThat(reject(topic("a", 101, 3)).metadata())
+                .containsEntry("setting", "max.broker.partitions")
+                .containsEntry("limit", "10");
+
+        quorum.freeStoreBytes =
+                5L * (HeapCost.PARTITION + HeapCost.REPLICA) - quorum.storeReserveBytes / 2;
+        assertThat(reject(topic("a", 101, 3)).metadata())
+                .containsEntry("setting", "max.store.bytes");
+
+        report(1, 10, 4);
+        report(3, 10, 2);
+        assertThat(reject(topic("a", 101, 3)).metadata())
+                .containsEntry("setting", "max.partitions")
+                .containsEntry("limit", "2");
+    }
+
+    @Test
     void partitionsAreRejectedWhenOtherStoresHaveUsedUpTheSharedHeap() {
         accept(topic("a", 2, 3));
         quorum.freeStoreBytes = 0;
