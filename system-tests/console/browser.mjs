@@ -1,7 +1,7 @@
 // Opens every page of the console and holds it to what the command line says. Started by check.sh.
 import { mkdirSync } from "node:fs";
 import { WIDTHS, claim, failures, launch, same, until } from "./claims.mjs";
-import { HOSTILE, fill, json, kill, tell, typed, write } from "./cluster.mjs";
+import { HOSTILE, fill, json, kill, kq, tell, typed, write } from "./cluster.mjs";
 
 const { ADMIN, SHOTS, STORY } = process.env;
 mkdirSync(SHOTS, { recursive: true });
@@ -202,6 +202,19 @@ async function dialogs(browser) {
     await page.screenshot({ path: `${SHOTS}/dialog-preview.png` });
     const over = await page.$$eval("dialog", (all) => Math.max(...all.map((one) => one.scrollWidth - one.clientWidth)));
     return over > 0 ? `${over} px too wide` : "";
+  });
+  await claim("a long name leaves room for other columns on a telephone", async () => {
+    const name = "n".repeat(200);
+    await kq(["topics", "--create", "--topic", name]);
+    try {
+      await go(page, "topics");
+      await page.reload();
+      await page.getByRole("link", { name }).waitFor();
+      const box = await page.getByRole("columnheader", { name: "Partitions" }).boundingBox();
+      return box && box.x + box.width <= WIDTHS.narrow.width ? "" : `the second column starts at ${box?.x} px`;
+    } finally {
+      await kq(["topics", "--delete", "--topic", name]);
+    }
   });
   await page.context().close();
 }
