@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs one of the examples with the client as the distribution of this checkout has it. Builds the examples if necessary.
+# Runs one of the examples with the client as the distribution of this checkout has it. Compiles the examples if necessary.
 #
 #   examples/run.sh KafkaLines HOST:PORT TOPIC < FILE
 #   examples/run.sh TrucksGps [HOST:PORT [TRUCKS [POSITIONS]]]
@@ -16,7 +16,8 @@ refuse() {
   exit "${3:-1}"
 }
 
-examples=$(cd "$root/examples/src/main/java/io/kq/examples" && grep -l 'void main' [A-Z]*.java)
+sources=$root/examples/src/main/java/io/kq/examples
+examples=$(cd "$sources" && grep -l 'void main' [A-Z]*.java)
 examples=${examples//.java/}
 [[ $# -gt 0 ]] || refuse "no example was named" "one of: ${examples//$'\n'/ }" 2
 grep -qxF -- "$1" <<<"$examples" || refuse "there is no example '$1'" "one of: ${examples//$'\n'/ }" 2
@@ -31,13 +32,20 @@ done
 # shellcheck source=../deploy/src/main/dist/lib/find-java.sh
 . "$home/lib/find-java.sh"
 kq_find_java || refuse "the examples need Java $KQ_JAVA_MIN or newer; found ${kq_found:-none}" "set KQ_JAVA_HOME"
-if [[ ! -f $classes/io/kq/examples/$1.class || ! -d $root/examples/target/lib ]]; then
-  echo "building the examples ..." >&2
+class_path=$(<"$home/lib/cli.classpath")
+kafka_clients=("$home"/lib/kafka-clients-*.jar)
+class_path=${class_path//@lib@/$home/lib}:${kafka_clients[0]}
+# Only this example needs a library that the distribution lacks.
+if [[ $1 == EffectivelyOnce && ! -d $root/examples/target/lib ]]; then
+  echo "building the examples with SQLite's driver ..." >&2
   (cd "$root" && JAVA_HOME=$kq_java_home mvn -B -q -Dmaven.test.skip -Dfast -pl examples -am package) </dev/null >&2 ||
     refuse "the examples could not be built" "mvn -Dmaven.test.skip -Dfast -pl examples -am package"
+elif [[ ! $classes/io/kq/examples/$1.class -nt $sources/$1.java ]]; then
+  mkdir -p "$classes"
+  "$kq_java_home/bin/javac" --release 17 -encoding UTF-8 -proc:none -cp "$class_path" -d "$classes" "$sources"/*.java >&2 ||
+    refuse "the examples could not be compiled" "correct the errors above, or set KQ_JAVA_HOME to a JDK"
 fi
-class_path=$(<"$home/lib/cli.classpath")
 options=(-Dfile.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # as kq's own commands: it takes seconds
 if ((kq_major >= 24)); then options+=("@$home/lib/jvm/java-24"); fi # the file of kq's own commands
 if [[ -f $home/lib/cli.jsa ]]; then options+=("-XX:SharedArchiveFile=$home/lib/cli.jsa" -Xlog:disable); fi # its jars come first
-exec "$kq_java_home/bin/java" "${options[@]}" -cp "${class_path//@lib@/$home/lib}:$classes:$root/examples/target/lib/*" "io.kq.examples.$1" "${@:2}"
+exec "$kq_java_home/bin/java" "${options[@]}" -cp "$class_path:$classes:$root/examples/target/lib/*" "io.kq.examples.$1" "${@:2}"
