@@ -66,6 +66,9 @@ set _KQ_OPTIONS="@%_KQ_JVM%\cli" "@%_KQ_JVM%\%_KQ_KIND%" %_KQ_OPTIONS% "-Djava.u
 set "_KQ_LARGE="
 for %%C in (cluster reassign leaders node kafka-reassign-partitions kafka-leader-election) do if "%_KQ_COMMAND%"=="%%C" set "_KQ_LARGE=true"
 if defined _KQ_LARGE set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\cli-large"
+set "_KQ_RECORDS="
+for %%C in (produce consume kafka-console-producer kafka-console-consumer kafka-console-share-consumer) do if "%_KQ_COMMAND%"=="%%C" set "_KQ_RECORDS=true"
+if defined _KQ_RECORDS set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\cli-records"
 set _KQ_USER=%KQ_CLI_OPTS%
 set "_KQ_COLLECTOR=Serial"
 if "%_KQ_KIND%"=="cli-long" set "_KQ_COLLECTOR=G1"

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
@@ -42,30 +42,6 @@ final class ArgumentParser {
                     "--producer-config", "--command-config",
                     "--consumer.config", "--command-config",
                     "--consumer-config", "--command-config");
-
-    /** The spellings of kcat and rpk, which {@code produce} and {@code consume} accept. */
-    private static final Map<String, String> OTHER_TOOLS_NAMES =
-            Map.of(
-                    "-k",
-                    "--key",
-                    "-K",
-                    "--key-separator",
-                    "-p",
-                    "--partition",
-                    "-z",
-                    "--compression-codec",
-                    "-g",
-                    "--group",
-                    "-G",
-                    "--group",
-                    "-e",
-                    "--until-end",
-                    "-c",
-                    "--max-messages",
-                    "--brokers",
-                    "--bootstrap-server");
-
-    private static final Set<String> RECORD_COMMANDS = Set.of("kq produce", "kq consume");
 
     private ArgumentParser() {}
 
@@ -149,7 +125,13 @@ final class ArgumentParser {
         List<String> arguments = new ArrayList<>();
         boolean valueFollows = false;
         for (int i = 0; i < typed.size(); i++) {
-            String token = valueFollows ? typed.get(i) : inOwnSpelling(line, typed.get(i));
+            String token =
+                    valueFollows
+                            ? typed.get(i)
+                            : OtherToolOptions.inOwnSpelling(
+                                    line.getCommandName(),
+                                    line.getCommandSpec().optionsMap().keySet(),
+                                    typed.get(i));
             if (token.equals("--")) {
                 arguments.addAll(typed.subList(i, typed.size()));
                 break;
@@ -175,22 +157,6 @@ final class ArgumentParser {
         return arguments;
     }
 
-    /** Translates an option of kcat or rpk, if the command has the same one under another name. */
-    private static String inOwnSpelling(CommandLine line, String token) {
-        Map<String, OptionSpec> options = line.getCommandSpec().optionsMap();
-        // kcat's users attach the separator, as in -K: or -K=.
-        boolean isAttached = token.startsWith("-K") && token.length() > 2;
-        String name = isAttached ? "-K" : token.split("=", 2)[0];
-        String own = OTHER_TOOLS_NAMES.get(name);
-        if (!RECORD_COMMANDS.contains(line.getCommandName())
-                || own == null
-                || !options.containsKey(own)
-                || options.containsKey(name)) {
-            return token;
-        }
-        return own + (isAttached ? "=" : "") + token.substring(name.length());
-    }
-
     private static CommandFailure unmatched(CommandLine line, String argument) {
         String command = line.getCommandSpec().qualifiedName();
         if (!argument.startsWith("-")) {
@@ -204,8 +170,14 @@ final class ArgumentParser {
                         .filter(o -> o.startsWith("--"))
                         .toList();
         String former = FORMER_NAMES.getOrDefault(twoDashes, "");
-        return CommandFailure.usage("unknown option '" + name + "' of " + command)
-                .didYouMean(known.contains(former) ? former : DidYouMean.among(known, twoDashes))
+        CommandFailure failure =
+                CommandFailure.usage("unknown option '" + name + "' of " + command);
+        Optional<String> advice = OtherToolOptions.advice(command, name);
+        if (advice.isPresent()) {
+            return failure.next(advice.get());
+        }
+        return failure.didYouMean(
+                        known.contains(former) ? former : DidYouMean.among(known, twoDashes))
                 .next(command + " --help");
     }
 

@@ -1,8 +1,12 @@
 package io.kq.cli;
 
+import io.kq.cli.dev.RunningNodes;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.failure.ExitCode;
+import io.kq.protocol.ErrorCode;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -21,7 +25,28 @@ final class Hints {
         }
         fillIn(failure, asked.matchedOption("--topic"), "--topic", "T");
         fillIn(failure, asked.matchedOption("--group"), "--group", "G");
+        nameRunningNodes(failure, RunningNodes.DEFAULT_DIRECTORY);
         return failure;
+    }
+
+    /** Replaces the advice to start a local cluster if other nodes of one are running. */
+    static void nameRunningNodes(CommandFailure failure, Path devDirectory) {
+        if (!failure.reason().equals(ErrorCode.UNREACHABLE.name())) {
+            return;
+        }
+        List<String> triedPorts = failure.metadata().keySet().stream().map(Hints::port).toList();
+        String others =
+                RunningNodes.clientAddresses(devDirectory).stream()
+                        .filter(address -> !triedPorts.contains(port(address)))
+                        .collect(Collectors.joining(","));
+        if (!others.isEmpty()) {
+            String hint = "add -b " + others + " (the running nodes of " + devDirectory + ")";
+            failure.rewriteNext(step -> step.startsWith("kq dev ") ? hint : step);
+        }
+    }
+
+    private static String port(String address) {
+        return address.substring(address.lastIndexOf(':') + 1);
     }
 
     /**

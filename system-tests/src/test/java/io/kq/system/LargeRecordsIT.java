@@ -24,7 +24,9 @@ class LargeRecordsIT {
 
     private static void errorsNameTheLimitThatApplies(Shell shell) {
         assertThat(shell.run("kq produce --topic large < sent").err())
-                .contains("the producer's buffer (buffer.memory)");
+                .contains(
+                        "the producer's buffer (buffer.memory)",
+                        "--producer-property buffer.memory=");
         output(shell, "kq topics --create --topic usual --partitions 1");
         Ran compressed =
                 shell.run(

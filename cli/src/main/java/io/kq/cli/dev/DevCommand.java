@@ -59,7 +59,7 @@ public final class DevCommand implements Callable<Integer> {
             names = "--data",
             paramLabel = "DIR",
             description = "Data directory. Default: ./kq-data.")
-    private Path data = Path.of("kq-data");
+    private Path data = RunningNodes.DEFAULT_DIRECTORY;
 
     @Option(names = "--fresh", description = "Delete the data in DIR first.")
     private boolean fresh;

@@ -236,7 +236,7 @@ final class TextInspection implements InspectPrinter {
         }
     }
 
-    private static String headers(BatchRecord record) {
+    static String headers(BatchRecord record) {
         StringBuilder text = new StringBuilder();
         record.headers()
                 .forEach(

@@ -130,7 +130,10 @@ final class LineInput {
         private static final long serialVersionUID = 1L;
 
         LineTooLongException() {
-            super("longer than " + (LINE_BYTES_MAX >> 20) + " MiB");
+            super(
+                    "it is longer than "
+                            + (LINE_BYTES_MAX >> 20)
+                            + " MiB; a record can have at most 50 MiB");
         }
     }
 }

@@ -240,6 +240,13 @@ final class ProduceRun {
                                         reason.definite(),
                                         reason.metadata()))
                         .withExitCode(ExitCode.FAILED);
+        if ("buffer.memory".equals(reason.metadata().get("setting"))) {
+            failure.rewriteNext(
+                    step ->
+                            "raise the buffer with --producer-property buffer.memory=67108864; the"
+                                + " topic's max.message.bytes, at most 50MiB, must allow the record"
+                                + " too");
+        }
         if (refusals.size() > 1) {
             failure.next("also check " + refusedLines(1));
         }

@@ -157,6 +157,31 @@ class ProduceInputTest {
                 .contains("did you mean: --bootstrap-server");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "produce t -P, omit -P",
+        "produce t -X acks=1, --command-property",
+        "produce t -l file, standard input",
+        "consume t -Xa=b, --command-property",
+        "consume t -J, -o jsonl",
+        "consume t -K:, with -f",
+        "consume t --read-committed, --isolation-level"
+    })
+    void otherOptionsOfKcatAndRpkNameKqsWay(String line, String advice) {
+        CommandRun run = CommandRun.against(cluster).run(line);
+
+        assertThat(run.exitCode()).isEqualTo(2);
+        assertThat(run.err()).contains("unknown option", advice);
+    }
+
+    @Test
+    void longOptionsOfRpkWork() {
+        assertThat(run("--acks -1 --compression gzip", "a\nb\n").exitCode()).isZero();
+
+        assertThat(CommandRun.against(cluster).run("consume t --num 1 --from-beginning").out())
+                .isEqualTo("a\n");
+    }
+
     @Test
     void rawKeepsEveryByte() {
         long seed = Long.getLong("kq.seed", 1);

@@ -261,7 +261,8 @@ public final class Accumulator implements ClusterListener {
             byte @Nullable [] value,
             List<BatchRecord.Header> headers) {
         if (sizeBytes > budget.bytesMax()) {
-            throw tooLarge(sizeBytes, budget.bytesMax(), "the producer's buffer (buffer.memory)");
+            throw tooLarge(sizeBytes, budget.bytesMax(), "the producer's buffer (buffer.memory)")
+                    .with("setting", "buffer.memory");
         }
         int topicLimit = queues.topic().messageBytesMax();
         // Only a topic's own config shows that the nodes receive more than an ordinary message.
