@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -128,13 +129,37 @@ public final class TopicLayout {
                 counts.put(topic.name(), count);
             }
         }
-        for (Set<String> group : subtopology.copartitionGroups()) {
+        for (Set<String> group : merged(subtopology.copartitionGroups())) {
             copartition(group, subtopology.sourceTopics(), upstream);
         }
         for (InternalTopic topic : subtopology.repartitionSources()) {
             counts.putIfAbsent(topic.name(), requireNonNull(upstream.get(topic.name())));
             compare(topic, existing);
         }
+    }
+
+    /** Kafka Streams can send groups that overlap. The smaller one joins the larger. */
+    private static List<Set<String>> merged(List<Set<String>> groups) {
+        Map<String, Set<String>> byTopic = new TreeMap<>();
+        for (Set<String> group : groups) {
+            Set<String> union = new TreeSet<>();
+            for (String topic : group) {
+                if (!union.contains(topic)) {
+                    Set<String> other = byTopic.getOrDefault(topic, new TreeSet<>(Set.of(topic)));
+                    Set<String> smaller = other.size() < union.size() ? other : union;
+                    union = other.size() < union.size() ? union : other;
+                    union.addAll(smaller);
+                    for (String moved : smaller) {
+                        byTopic.put(moved, union);
+                    }
+                    byTopic.put(topic, union);
+                }
+            }
+        }
+        return byTopic.entrySet().stream()
+                .filter(one -> one.getKey().equals(one.getValue().iterator().next()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** The topics whose count is decided must agree, and the others follow them. */

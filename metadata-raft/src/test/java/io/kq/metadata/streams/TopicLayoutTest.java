@@ -66,6 +66,22 @@ class TopicLayoutTest {
     }
 
     @Test
+    void overlappingCopartitionGroupsAreOne() {
+        Topology chain =
+                SampleTopologies.of(
+                        reading("0", Set.of("a"), Set.of("x", "y")),
+                        new Subtopology(
+                                "1",
+                                Set.of("z"),
+                                Set.of(),
+                                List.of(internal("x", 0), internal("y", 0)),
+                                List.of(),
+                                List.of(Set.of("x", "y"), Set.of("y", "z"))));
+        assertThat(missing(layout(chain, Map.of("a", 8, "z", 3))))
+                .isEqualTo(Map.of("x", 3, "y", 3));
+    }
+
+    @Test
     void joinedTopicsMustAgree() {
         for (TopicLayout layout :
                 List.of(

@@ -6,12 +6,12 @@ import io.kq.broker.config.LiveSettings;
 import io.kq.broker.config.TopicKeys;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.ReservedTopics;
 import io.kq.broker.request.Resource;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.OffsetsTopic;
 import io.kq.protocol.RejectedException;
-import io.kq.protocol.ShareStateTopic;
 import io.kq.protocol.TopicName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -33,16 +32,6 @@ final class AutoCreation {
 
     /** Later requests on the client's connection wait behind the lookup, so this is short. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-
-    /**
-     * Kafka's internal topics: an empty topic with such a name would mislead tools that read it.
-     */
-    static final Set<String> RESERVED =
-            Set.of(
-                    OffsetsTopic.NAME,
-                    "__transaction_state",
-                    ShareStateTopic.NAME,
-                    "__cluster_metadata");
 
     private final LiveSettings settings;
     private final MetadataChanges changes;
@@ -84,7 +73,7 @@ final class AutoCreation {
         List<CreateTopic> started = new ArrayList<>();
         for (CreateTopic topic : topics) {
             String name = topic.name();
-            if (TopicName.problem(name).isEmpty() && !RESERVED.contains(name)) {
+            if (TopicName.problem(name).isEmpty() && !ReservedTopics.contains(name)) {
                 awaited.put(name, join(context, topic, started));
             }
         }

@@ -116,11 +116,6 @@ public final class TopicCatalog {
         return autoCreation.createAll(context, topics);
     }
 
-    /** Whether it is the name of one of Kafka's own internal topics. */
-    public static boolean isReserved(String name) {
-        return AutoCreation.RESERVED.contains(name);
-    }
-
     /**
      * Looks up one topic. If this node does not know it, it asks the controller, because the topic
      * may have just been created through another node.

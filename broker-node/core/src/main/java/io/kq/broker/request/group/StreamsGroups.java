@@ -2,8 +2,8 @@ package io.kq.broker.request.group;
 
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.ReservedTopics;
 import io.kq.broker.request.Resource;
-import io.kq.broker.request.admin.TopicCatalog;
 import io.kq.metadata.coordinator.CoordinatorLoop;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.heartbeat.MemberHeartbeat;
@@ -86,7 +86,7 @@ public final class StreamsGroups {
             if (problem.isPresent()) {
                 throw TopologyRules.invalid(problem.get());
             }
-            if (TopicCatalog.isReserved(name)) {
+            if (ReservedTopics.contains(name)) {
                 throw TopologyRules.invalid("It uses the internal topic " + name + ".");
             }
             context.require(Operation.STREAMS_HEARTBEAT, Resource.topic(name));

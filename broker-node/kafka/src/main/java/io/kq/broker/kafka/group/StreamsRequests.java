@@ -14,7 +14,6 @@ import io.kq.metadata.streams.Tasks;
 import io.kq.metadata.streams.Topology;
 import io.kq.metadata.streams.TopologyRules;
 import io.kq.protocol.SortedCopy;
-import io.kq.protocol.TopicName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamsRequests {
     private static final int UNCHANGED = -1;
+    private static final int GROUPS_PER_TOPIC_MAX = 8;
 
     private StreamsRequests() {}
 
@@ -116,6 +116,7 @@ final class StreamsRequests {
             throw TopologyRules.invalid(
                     "Source topic patterns need group.protocol=classic, as in Kafka.");
         }
+        requireFewGroups(subtopology);
         return new Topology.Subtopology(
                 subtopology.subtopologyId(),
                 SortedCopy.setOf(subtopology.sourceTopics()),
@@ -127,6 +128,26 @@ final class StreamsRequests {
                         .toList());
     }
 
+    /** Indexes are short, so otherwise a small request could repeat long names in many groups. */
+    private static void requireFewGroups(StreamsGroupHeartbeatRequestData.Subtopology subtopology) {
+        long inputs =
+                (long) subtopology.sourceTopics().size()
+                        + subtopology.repartitionSourceTopics().size();
+        long indexes =
+                subtopology.copartitionGroups().stream()
+                        .mapToLong(
+                                group ->
+                                        (long) group.sourceTopics().size()
+                                                + group.repartitionSourceTopics().size())
+                        .sum();
+        if (indexes > GROUPS_PER_TOPIC_MAX * inputs) {
+            throw TopologyRules.invalid(
+                    "Its topics are in more than "
+                            + GROUPS_PER_TOPIC_MAX
+                            + " copartition groups each.");
+        }
+    }
+
     /** The group names its topics by their positions in the subtopology's lists. */
     private static Set<String> copartitioned(
             CopartitionGroup group, StreamsGroupHeartbeatRequestData.Subtopology subtopology) {
@@ -136,10 +157,6 @@ final class StreamsRequests {
                 .forEach(
                         index ->
                                 names.add(at(subtopology.repartitionSourceTopics(), index).name()));
-        // Indexes are short, so a small request could repeat a huge name in many groups.
-        if (names.stream().anyMatch(name -> name.length() > TopicName.LENGTH_MAX)) {
-            throw TopologyRules.invalid("The name of a copartitioned topic is too long.");
-        }
         return names;
     }
 
