@@ -52,7 +52,15 @@ test("an unknown directory state is a problem", async () => {
 
 test("a group of an unknown type is not a consumer group", async () => {
   const { typeOf } = await load("pages/groups");
-  assert.deepEqual(["streams", "consumer", ""].map((type) => typeOf({ type })), ["streams", "Consumer", "Consumer"]);
+  assert.deepEqual(["future", "streams", "consumer", ""].map((type) => typeOf({ type })), ["future", "Streams", "Consumer", "Consumer"]);
+});
+
+test("a streams group of an unknown status shows it beside its tasks", async () => {
+  const { streamsTables, streamsWarnings } = await load("pages/streams-group");
+  const member = { memberId: "m", processId: "p", endpoint: "", active: [{ subtopology: "0", partition: 1 }], standby: [] };
+  const subtopology = { id: "0", taskCount: 2, sourceTopics: ["in"], repartitionTopics: [], changelogTopics: ["log"] };
+  const streams = { status: "NEW_NAME", statusDetail: "", shutdownRequester: "", subtopologies: [subtopology], members: [member] };
+  assert.match(text([streamsWarnings(streams), streamsTables(streams)]), /NEW_NAME.*m\|p\|–\|0_1\|none.*0\|2\|in\|log/);
 });
 
 test("users, transactions and mirrors are listed", async () => {

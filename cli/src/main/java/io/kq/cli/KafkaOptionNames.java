@@ -132,6 +132,14 @@ from-file group list members offsets reset-offsets state timeout to-current
 to-datetime to-earliest to-latest to-offset topic verbose
 """),
                     Map.entry(
+                            "kafka-streams-groups",
+"""
+all-groups all-input-topics by-duration delete delete-all-internal-topics
+delete-internal-topic delete-offsets describe dry-run execute export from-file
+group input-topic list members offsets reset-offsets shift-by state timeout
+to-current to-datetime to-earliest to-latest to-offset verbose
+"""),
+                    Map.entry(
                             "kafka-topics",
 """
 alter at-min-isr-partitions config create delete delete-config describe

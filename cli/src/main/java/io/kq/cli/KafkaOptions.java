@@ -124,6 +124,11 @@ final class KafkaOptions {
                 dropWithValue("--offsets", "--max-wait-ms");
             }
             case "kafka-consumer-groups", "kafka-share-groups" -> addGroupRules();
+            case "kafka-streams-groups" -> {
+                addGroupRules();
+                rewrite("--topic", "--input-topic");
+                rewrite("--all-topics", "--all-input-topics");
+            }
             case "kafka-groups" -> {
                 rewrite("--protocol=consumer,", "--consumer");
                 rewrite("--group-type=streams", "--streams");

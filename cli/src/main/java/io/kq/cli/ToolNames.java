@@ -37,6 +37,7 @@ final class ToolNames {
                     entry("console-consumer", "consume"),
                     entry("consumer-groups", "groups"),
                     entry("share-groups", "groups"),
+                    entry("streams-groups", "groups"),
                     entry("console-share-consumer", "consume"),
                     entry("get-offsets", "offsets"),
                     entry("delete-records", "records"),
@@ -56,8 +57,7 @@ final class ToolNames {
             Map.ofEntries(
                     entry("certs", "kq certs"),
                     entry("config", "kq config"),
-                    entry("client-metrics", "kafka-client-metrics"),
-                    entry("streams-groups", "kafka-streams-groups"));
+                    entry("client-metrics", "kafka-client-metrics"));
 
     /** Programs of a Kafka installation that kq has no counterpart of. */
     private static final Set<String> KAFKA_PROGRAMS =
@@ -181,6 +181,7 @@ final class ToolNames {
         return switch (plain) {
             case "delete-records" -> List.of("--delete");
             case "leader-election" -> List.of("--elect");
+            case "streams-groups" -> List.of("--streams");
             case "share-groups", "console-share-consumer" -> List.of("--share");
             default -> List.of();
         };

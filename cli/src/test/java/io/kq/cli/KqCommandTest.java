@@ -143,18 +143,18 @@ class KqCommandTest {
 
     @Test
     void refusesWhatIsNotBuiltInOneLine() {
-        CommandRun run = run("kafka-streams-groups.sh --list");
+        CommandRun run = run("kafka-client-metrics.sh --list");
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo(
-                        "error: kafka-streams-groups is not supported in this version."
+                        "error: kafka-client-metrics is not supported in this version."
                                 + " [UNSUPPORTED]\n"
                                 + "  next: kq --help (lists the supported commands)\n");
     }
 
     @Test
     void neverOffersInItsHelpWhatItWouldRefuse() {
-        assertThat(run("--help").out()).doesNotContain("  streams-groups");
+        assertThat(run("--help").out()).doesNotContain("  client-metrics");
     }
 
     @Test

@@ -9,6 +9,7 @@ import { table } from "../table.js";
 import { action, facts, header, link, refusal } from "../ui.js";
 import { stateBadge, typeOf } from "./groups.js";
 import { remove, reset, whenEmpty } from "./reset.js";
+import { streamsTables, streamsWarnings } from "./streams-group.js";
 
 const LINES_MAX = 40;
 
@@ -112,6 +113,7 @@ export default function group(app, name) {
             ["Type", typeOf(about.summary)],
             ["Coordinator", `node ${about.summary.coordinatorId}`],
           ]),
+          about.streams && streamsWarnings(about.streams),
           lagOverTime(rows),
           told && table({
             caption: "Partitions",
@@ -132,6 +134,7 @@ export default function group(app, name) {
             ],
           }),
           members(about),
+          about.streams && streamsTables(about.streams),
         ],
       ];
     },

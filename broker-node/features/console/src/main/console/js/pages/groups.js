@@ -13,7 +13,7 @@ const STATES = {
   GROUP_STATE_STABLE: "Stable",
 };
 
-const stateOf = (summary) => STATES[summary.state] ?? "Unknown";
+const stateOf = (summary) => (summary.stateName === "NotReady" ? "Not ready" : STATES[summary.state] ?? "Unknown");
 
 export const stateBadge = (summary) => badge(stateOf(summary), { GROUP_STATE_STABLE: "good", GROUP_STATE_RECONCILING: "warn" }[summary.state]);
 
@@ -24,6 +24,7 @@ export const stateBadge = (summary) => badge(stateOf(summary), { GROUP_STATE_STA
  */
 export function typeOf(summary) {
   if (summary.type === "share") return "Share";
+  if (summary.type === "streams") return "Streams";
   if (!summary.type || summary.type === "consumer") return "Consumer";
   if (summary.type !== "classic") return summary.type;
   return summary.protocolType && summary.protocolType !== "consumer" ? `Classic (${summary.protocolType})` : "Classic";

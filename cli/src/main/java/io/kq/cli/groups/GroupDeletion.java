@@ -28,7 +28,7 @@ final class GroupDeletion {
     /** Deletes all that can be; the first that cannot is what the command fails with. */
     void groups(GroupSelection selection) {
         List<String> names = selection.names(session);
-        if (selection.share && !selection.all) {
+        if ((selection.share || selection.streams) && !selection.all) {
             // Fails for a group of another type, before anything is deleted.
             names.forEach(name -> selection.find(session, name));
         }
@@ -55,7 +55,7 @@ final class GroupDeletion {
                 session.notice("error: " + failure.message() + " [" + failure.reason() + "]");
             }
         }
-        print(deleted, selection.share ? "share" : "consumer");
+        print(deleted, selection.kind());
         if (first != null) {
             throw first;
         }

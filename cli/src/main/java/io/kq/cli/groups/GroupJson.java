@@ -20,6 +20,7 @@ final class GroupJson {
         json.name("groupEpoch").value(group.epoch());
         json.name("reason").value(group.reason());
         json.name("memberCount").value(group.members().size());
+        group.streams().ifPresent(streams -> StreamsJson.write(json, streams));
     }
 
     /** Only a classic group can have members other than consumers. */

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** How far a group is behind, by partition. */
 final class GroupLags {
@@ -78,6 +79,16 @@ final class GroupLags {
                             group.owner(partition)));
         }
         return rows;
+    }
+
+    /** The start offsets of the rows that have no committed offset. */
+    static Map<TopicPartition, Long> starts(Session session, List<Row> rows) {
+        Set<TopicPartition> uncommitted =
+                rows.stream()
+                        .filter(row -> row.current().isEmpty() && row.end().isPresent())
+                        .map(Row::partition)
+                        .collect(Collectors.toSet());
+        return offsets(session, uncommitted, at(session, Position.EARLIEST));
     }
 
     /** Without those whose leader does not answer: the rest is worth to be seen. */

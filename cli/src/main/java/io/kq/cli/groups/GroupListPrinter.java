@@ -22,7 +22,13 @@ final class GroupListPrinter {
     private static final int GROUP_WIDTH = 25;
 
     private static final Set<String> STATES =
-            Set.of("empty", "reconciling", "preparingrebalance", "completingrebalance", "stable");
+            Set.of(
+                    "empty",
+                    "reconciling",
+                    "preparingrebalance",
+                    "completingrebalance",
+                    "stable",
+                    "notready");
 
     private static final Set<String> KAFKA_ONLY_STATES = Set.of("assigning", "dead");
 
@@ -61,6 +67,7 @@ final class GroupListPrinter {
                 } else {
                     int width =
                             session.dialect().is("kafka-share-groups")
+                                            || session.dialect().is("kafka-streams-groups")
                                     ? KafkaTable.NAME
                                     : GROUP_WIDTH;
                     table(groups, type, states != null, width).print(terminal);
@@ -130,7 +137,7 @@ final class GroupListPrinter {
                         "--state: '"
                                 + state
                                 + "' is not Empty, Reconciling, PreparingRebalance,"
-                                + " CompletingRebalance or Stable");
+                                + " CompletingRebalance, NotReady or Stable");
             }
         }
         return states;

@@ -36,6 +36,22 @@ final class GroupSelection {
             description = "Only share groups; a reset creates one. (kafka-share-groups)")
     boolean share;
 
+    @Option(names = "--streams", description = "Only streams groups. (kafka-streams-groups)")
+    boolean streams;
+
+    /** The type of group that the options select, as Kafka's tools name it. */
+    String kind() {
+        if (share) {
+            return "share";
+        }
+        return streams ? "streams" : "consumer";
+    }
+
+    /** Whether the group has the type of {@code --share} or {@code --streams}, if one was given. */
+    boolean allows(GroupListing group) {
+        return (!share || group.isShare()) && (!streams || group.isStreams());
+    }
+
     boolean isEmpty() {
         return groups.isEmpty() && !all;
     }
@@ -64,7 +80,12 @@ final class GroupSelection {
     List<String> names(Session session) {
         return all
                 ? session.await(session.admin().listGroups()).stream()
-                        .filter(group -> group.isShare() == share)
+                        .filter(group -> group.isShare() == share && allows(group))
+                        // Kafka's tool for consumer groups does not see streams groups.
+                        .filter(
+                                group ->
+                                        !group.isStreams()
+                                                || !session.dialect().is("kafka-consumer-groups"))
                         .map(GroupListing::group)
                         .toList()
                 : groups.stream().distinct().toList();
@@ -96,12 +117,16 @@ final class GroupSelection {
         return described;
     }
 
-    /** The same group, unless {@code --share} was given and it is of another type. */
+    /** The same group, unless the options select another type. */
     GroupDescription requireType(GroupDescription group) {
-        if (share && !group.listing().isShare()) {
+        if (!allows(group.listing())) {
             throw CommandFailure.of(
                             ErrorCode.GROUP_NOT_FOUND,
-                            "Group '" + group.listing().group() + "' is not a share group.")
+                            "Group '"
+                                    + group.listing().group()
+                                    + "' is not a "
+                                    + kind()
+                                    + " group.")
                     .next("kq groups --list --type");
         }
         return group;

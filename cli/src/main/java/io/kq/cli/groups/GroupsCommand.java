@@ -70,6 +70,9 @@ public final class GroupsCommand implements Callable<Integer> {
     @ArgGroup(validate = false, heading = "%nWith --reset-offsets:%n", order = 5)
     private ResetOptions reset = new ResetOptions();
 
+    @ArgGroup(validate = false, heading = "%nFor streams groups:%n", order = 6)
+    private InternalTopicDeletion internalTopics = new InternalTopicDeletion();
+
     @ArgGroup(validate = false, heading = "%nGlobal options:%n", order = 100)
     private GlobalOptions global = new GlobalOptions();
 
@@ -178,11 +181,14 @@ public final class GroupsCommand implements Callable<Integer> {
                     session,
                     view.state,
                     view.type || filter.types != null,
-                    group -> selection.share ? group.isShare() : filter.accepts(session, group));
+                    group ->
+                            selection.allows(group)
+                                    && (selection.share || filter.accepts(session, group)));
         } else if (action.describe) {
             describe(session);
         } else if (action.delete) {
-            new GroupDeletion(session).groups(selection);
+            internalTopics.after(
+                    session, selection, () -> new GroupDeletion(session).groups(selection));
         } else if (action.deleteOffsets) {
             new GroupDeletion(session)
                     .offsets(selection, scope, action.allowActive || session.isKafkaTool());
@@ -191,7 +197,10 @@ public final class GroupsCommand implements Callable<Integer> {
         } else if (!action.removedMembers.isEmpty()) {
             MemberRemoval.run(session, selection.one("--remove-member"), action.removedMembers);
         } else {
-            new GroupResets(session, selection, reset).run(scope);
+            internalTopics.after(
+                    session,
+                    selection,
+                    () -> new GroupResets(session, selection, reset).run(scope));
         }
     }
 
@@ -222,6 +231,7 @@ public final class GroupsCommand implements Callable<Integer> {
             verbose = global.takeVerbose();
         }
         filter.check(action.list);
+        internalTopics.check(action.delete, action.resetOffsets && reset.execute);
         checkScope();
     }
 
@@ -281,6 +291,9 @@ public final class GroupsCommand implements Callable<Integer> {
             } else {
                 groups.forEach(view.state == null ? tables::offsets : tables::state);
             }
+        } else if (session.isKafkaTool() && selection.streams && !view.members) {
+            StreamsTables tables = new StreamsTables(session, verbose);
+            groups.forEach(view.state == null ? tables::offsets : tables::state);
         } else {
             groups.forEach(group -> printer.apply(group).print(group));
         }

@@ -30,6 +30,9 @@ final class MembersPrinter implements GroupPrinter {
     public void print(GroupDescription group) {
         if (session.format() == OutputFormat.NAME) {
             group.members().forEach(m -> session.terminal().println(m.memberId()));
+        } else if (group.streams().isPresent()) {
+            new StreamsTables(session, verbose || session.format() == OutputFormat.WIDE)
+                    .members(group);
         } else {
             table(group);
         }

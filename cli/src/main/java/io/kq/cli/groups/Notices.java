@@ -2,6 +2,7 @@ package io.kq.cli.groups;
 
 import io.kq.cli.shell.Session;
 import io.kq.client.admin.GroupDescription;
+import io.kq.client.admin.StreamsDescription;
 
 /** What is said beside a description, as Kafka says it. */
 final class Notices {
@@ -22,7 +23,43 @@ final class Notices {
         }
     }
 
+    /** What {@code kafka-streams-groups} says, and then what keeps the application from running. */
+    static void ofStreams(Session session, GroupDescription group) {
+        if (group.members().isEmpty()) {
+            session.remark(
+                    "\nError: Streams group '"
+                            + group.listing().group()
+                            + "' has no active members.");
+        }
+        streamsStatus(session, group);
+    }
+
+    private static void streamsStatus(Session session, GroupDescription group) {
+        String name = "Streams group '" + group.listing().group() + "'";
+        group.streams()
+                .filter(streams -> !streams.status().isEmpty())
+                .ifPresent(
+                        streams ->
+                                session.warn(
+                                        name
+                                                + " has no tasks ("
+                                                + streams.status()
+                                                + "). "
+                                                + streams.statusDetail()));
+        group.streams()
+                .map(StreamsDescription::shutdownRequester)
+                .filter(member -> !member.isEmpty())
+                .ifPresent(
+                        member ->
+                                session.warn(
+                                        name
+                                                + " is shutting down at the request of member "
+                                                + member
+                                                + "."));
+    }
+
     private static void state(Session session, GroupDescription group) {
+        streamsStatus(session, group);
         if (group.members().isEmpty()) {
             session.notice("");
             String kind = group.listing().isShare() ? "Share" : "Consumer";

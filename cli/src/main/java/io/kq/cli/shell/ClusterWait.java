@@ -55,7 +55,8 @@ public final class ClusterWait {
                     ChronoUnit.FOREVER.getDuration();
             case "kafka-console-producer", "kafka-producer-perf-test" ->
                     setting(properties, "max.block.ms");
-            case "kafka-consumer-groups", "kafka-share-groups" -> GROUP_TOOLS_TIMEOUT;
+            case "kafka-consumer-groups", "kafka-share-groups", "kafka-streams-groups" ->
+                    GROUP_TOOLS_TIMEOUT;
             default -> setting(properties, API_TIMEOUT);
         };
     }

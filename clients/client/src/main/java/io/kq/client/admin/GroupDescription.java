@@ -19,6 +19,7 @@ import java.util.TreeSet;
  * @param epoch the group epoch, which increases with every rebalance
  * @param reason the cause of the last rebalance
  * @param offsets the committed offsets
+ * @param streams present for a streams group
  */
 public record GroupDescription(
         GroupListing listing,
@@ -26,7 +27,18 @@ public record GroupDescription(
         String reason,
         String assignor,
         List<Member> members,
-        SortedMap<TopicPartition, Offset> offsets) {
+        SortedMap<TopicPartition, Offset> offsets,
+        Optional<StreamsDescription> streams) {
+    /** Describes a group that is not a streams group. */
+    public GroupDescription(
+            GroupListing listing,
+            int epoch,
+            String reason,
+            String assignor,
+            List<Member> members,
+            SortedMap<TopicPartition, Offset> offsets) {
+        this(listing, epoch, reason, assignor, members, offsets, Optional.empty());
+    }
 
     public GroupDescription {
         members = List.copyOf(members);

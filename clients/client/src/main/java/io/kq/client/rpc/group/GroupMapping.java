@@ -104,7 +104,10 @@ public final class GroupMapping {
                 proto.getReason(),
                 proto.getAssignor(),
                 proto.getMembersList().stream().map(GroupMapping::member).toList(),
-                offsets);
+                offsets,
+                proto.hasStreams()
+                        ? Optional.of(StreamsMapping.description(proto.getStreams()))
+                        : Optional.empty());
     }
 
     public static GroupDescription.Member member(GroupMember proto) {
