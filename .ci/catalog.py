@@ -43,6 +43,8 @@ SCRIPTS = {
     "one-node-faults": ("all", "system-tests/fault-run.sh --schedule=one-node --seed=1"),
     "mirror-faults": ("all", "system-tests/fault-run.sh --schedule=mirror --seed=1"),
     "console-sso": ("all", "system-tests/console/sso.sh"),
+    "streams-faults": ("all", "system-tests/fault-run.sh --schedule=streams --seed=1"),
+    "kafka-streams": ("all", "system-tests/kafka-streams/run.sh"),
     "kafka-tools": ("all", "system-tests/kafka-tools.sh"),
     "platformatic": ("all", "system-tests/clients/run.sh platformatic platformatic_848"),
     "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
@@ -117,6 +119,7 @@ PROCESSES = {
     "TruthDuringFaultsIT": WHOLE_MACHINE,
     "planted-bug": WHOLE_MACHINE,
     "restore-drill": WHOLE_MACHINE,
+    "kafka-streams": WHOLE_MACHINE,
     # They build, and the first three write the same image.
     "containers": WHOLE_MACHINE,
     "pods": WHOLE_MACHINE,

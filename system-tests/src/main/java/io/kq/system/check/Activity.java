@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 enum Activity {
     PRODUCING("writes (to partition|of producer)"),
     CONSUMING("reads of partition"),
-    GROUPS("commits of partition|transactions copies"),
+    GROUPS("commits of (partition|the application)|transactions copies"),
     TRANSACTIONS("transactions (commits|reads)"),
     QUEUES("accepts of"),
     UPLOADS("uploads of"),

@@ -29,6 +29,8 @@ enum Feature {
     MIN_ISR_1,
     /** A further share group with delays, order per key and deadly records, and Q5 to Q7. */
     ORDERED_QUEUE,
+    /** An exactly-once Kafka Streams application in a streams group. */
+    STREAMS,
     /** The cluster backup, to a directory. */
     BACKUP,
     /** The run's directory is the nodes' {@code mirror.config.dir}. */

@@ -209,6 +209,13 @@ record Schedule(
                                 Operations.ALL,
                                 "kill-group-coordinator,pause-group-coordinator,reset-once")));
         named.put(
+                "streams",
+                new Schedule(
+                        seed,
+                        Set.of(Feature.STREAMS, Feature.ACLS),
+                        kafka,
+                        select(Operations.ALL, "kill-controller,pause,kill-all")));
+        named.put(
                 "saturated",
                 new Schedule(
                         seed,

@@ -93,6 +93,9 @@ final class Testbed implements AutoCloseable {
             settings.put("remote.upload.interval", "2s");
             settings.put("remote.delete.delay", "3s");
         }
+        if (has(Feature.STREAMS)) {
+            settings.put("group.streams.num.standby.replicas", "1");
+        }
         if (has(Feature.MIRROR)) {
             settings.put("mirror.config.dir", directory.toString());
         }

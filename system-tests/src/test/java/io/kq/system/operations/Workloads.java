@@ -14,6 +14,7 @@ import io.kq.system.operations.load.DeniedLoad;
 import io.kq.system.operations.load.LogLoad;
 import io.kq.system.operations.load.ProgressWatch;
 import io.kq.system.operations.load.SchemaLoad;
+import io.kq.system.operations.load.StreamsLoad;
 import io.kq.system.operations.load.TierLoad;
 import io.kq.system.operations.load.TransactionLoad;
 import java.io.IOException;
@@ -114,6 +115,12 @@ final class Workloads implements AutoCloseable {
         }
         if (schedule.has(Feature.SCHEMAS)) {
             independent.put("schemas", new SchemaLoad(load.client()));
+        }
+        if (schedule.has(Feature.STREAMS)) {
+            independent.put(
+                    "streams",
+                    new StreamsLoad(
+                            testbed.directory(), load.plan().bootstrap(), testbed.application()));
         }
         if (schedule.has(Feature.ACLS)) {
             independent.put("acls", new DeniedLoad(load.plan(), testbed.stranger()));

@@ -1,10 +1,12 @@
 package io.kq.system.operator;
 
 import io.kq.runtime.RandomSource;
+import io.kq.system.harness.StreamsCounter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +14,19 @@ import org.jspecify.annotations.Nullable;
  * moves them to the <em>standby</em>.
  */
 final class Company implements AutoCloseable {
+    static final String COUNTER = "counter";
+
     private final List<Site> sites;
     private final RandomSource random;
     private final Ledger ledger = new Ledger();
     private final Map<Site, Observer> observers = new HashMap<>();
     private final Map<Site, Producers> producers = new HashMap<>();
     private @Nullable Consumers consumers;
+
+    /** It counts the first cluster's own topic, and runs whenever that cluster's clients do. */
+    private final Optional<StreamsCounter> counter;
+
+    private int counterStarts;
 
     /** The topics of each name that the running consumers have seen deleted. */
     private final Map<String, Contents> deletedUnderConsumers = new HashMap<>();
@@ -29,6 +38,12 @@ final class Company implements AutoCloseable {
         this.sites = List.of(home, standby);
         this.home = home;
         this.random = random;
+        this.counter =
+                home.isOfThisBuild()
+                        ? Optional.of(
+                                new StreamsCounter(
+                                        COUNTER, home.localTopic, home.kafkaSettings(Site.ADMIN)))
+                        : Optional.empty();
     }
 
     List<Site> sites() {
@@ -45,6 +60,11 @@ final class Company implements AutoCloseable {
 
     Site other(Site site) {
         return sites.get(1 - sites.indexOf(site));
+    }
+
+    /** Empty on the second cluster, and with a release that may lack streams groups. */
+    Optional<StreamsCounter> counterOn(Site site) {
+        return counter.filter(present -> site.equals(sites.get(0)));
     }
 
     Ledger ledger() {
@@ -78,6 +98,12 @@ final class Company implements AutoCloseable {
 
     void startClients(Site site) {
         producers.put(site, new Producers(site, ledger));
+        // After a restore, the manual has the local state deleted.
+        counterOn(site)
+                .ifPresent(
+                        one ->
+                                one.startInstance(
+                                        site.directory.resolve("state-" + counterStarts++)));
         if (site.equals(home)) {
             startConsumers();
         }
@@ -87,6 +113,7 @@ final class Company implements AutoCloseable {
         if (site.equals(home)) {
             stopConsumers();
         }
+        counterOn(site).ifPresent(StreamsCounter::close);
         Producers stopped = producers.remove(site);
         if (stopped != null) {
             stopped.close();

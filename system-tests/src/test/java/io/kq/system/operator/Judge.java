@@ -56,6 +56,20 @@ record Judge(Company company) {
         company.sites().forEach(this::checkAccess);
     }
 
+    /** Once, at the end: a result that is repeated or skipped stays in the output. */
+    void checkCounter() {
+        company.counterOn(company.sites().get(0))
+                .ifPresent(
+                        counter -> {
+                            Set<String> input = counter.inputValues();
+                            await(TIMEOUT, () -> counter.violations(input));
+                            Transcript.print(
+                                    "the Streams application has processed "
+                                            + input.size()
+                                            + " records once");
+                        });
+    }
+
     void checkRecords(Site site) {
         // A producer may be adding records that the read below does not reach.
         Model model = site.model.snapshot();

@@ -2,6 +2,7 @@ package io.kq.system.operator;
 
 import io.kq.runtime.RandomSource;
 import io.kq.system.harness.Concurrently;
+import io.kq.system.harness.StreamsCounter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,14 @@ final class OperatorRun {
         TopicProcedures.create(
                 east, Kind.DEAD_LETTER_TOPIC, " -c errors.deadletterqueue.group.enable=true");
         Settings.configureQueue(east);
+        if (company.counterOn(east).isPresent()) {
+            east.kq("topics create " + StreamsCounter.output(Company.COUNTER) + " -p 1");
+            east.kq(
+                    "configs alter --entity-type groups --entity-name "
+                            + Company.COUNTER
+                            + " --add-config"
+                            + " streams.initial.rebalance.delay.ms=0,streams.session.timeout.ms=6000");
+        }
         company.sites().forEach(company::startClients);
         topics.createMissing();
         judge.checkAll(Duration.ZERO);
@@ -85,6 +94,7 @@ final class OperatorRun {
         }
         Transcript.print("waiting for the last scheduled jobs");
         judge.checkAll(Producers.JOB_DELAY);
+        judge.checkCounter();
     }
 
     private void perform(Action action) throws IOException {

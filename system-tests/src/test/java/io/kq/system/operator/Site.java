@@ -103,6 +103,10 @@ final class Site implements AutoCloseable {
         return settings;
     }
 
+    boolean isOfThisBuild() {
+        return distribution.equals(Distribution.home());
+    }
+
     Path bucket() {
         return directory.resolve("bucket");
     }
@@ -171,7 +175,7 @@ final class Site implements AutoCloseable {
     /** Runs a command silently. Only this build's commands can run in this JVM. */
     Ran query(String line) {
         String full = line + " --command-config " + clientFile();
-        return distribution.equals(Distribution.home())
+        return isOfThisBuild()
                 ? EmbeddedCli.against(cluster).run(List.of(full.split(" ", -1)), "")
                 : inProcess(full);
     }

@@ -52,6 +52,7 @@ final class ApacheTools {
                     entry("kafka-producer-perf-test", "ProducerPerformance"),
                     entry("kafka-reassign-partitions", "reassign.ReassignPartitionsCommand"),
                     entry("kafka-share-groups", "consumer.group.ShareGroupCommand"),
+                    entry("kafka-streams-groups", "streams.StreamsGroupCommand"),
                     entry("kafka-topics", "TopicCommand"),
                     entry("kafka-transactions", "TransactionsCommand"));
 

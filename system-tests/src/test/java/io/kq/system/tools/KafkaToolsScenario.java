@@ -39,6 +39,9 @@ class KafkaToolsScenario {
     private static List<ToolLine> lines;
     private static Cluster reference;
     private static Cluster tested;
+    private static final List<StreamsFixture> STREAMS = new ArrayList<>();
+
+    @TempDir private static Path streamsState;
 
     @BeforeAll
     static void start(@TempDir Path first, @TempDir Path second) throws IOException {
@@ -64,6 +67,7 @@ class KafkaToolsScenario {
 
     @AfterAll
     static void stop() {
+        STREAMS.forEach(StreamsFixture::close);
         reference.close();
         tested.close();
     }
@@ -79,9 +83,21 @@ class KafkaToolsScenario {
                         line ->
                                 dynamicTest(
                                         line.text(),
-                                        () ->
-                                                assertTimeoutPreemptively(
-                                                        LINE_TIMEOUT, () -> compare(line))));
+                                        () -> {
+                                            prepareFor(line);
+                                            assertTimeoutPreemptively(
+                                                    LINE_TIMEOUT, () -> compare(line));
+                                        }));
+    }
+
+    /**
+     * The applications start late, because their topics and transactions would show in other lines.
+     */
+    private static void prepareFor(ToolLine line) {
+        if (STREAMS.isEmpty() && line.words("").get(0).equals("kafka-streams-groups")) {
+            STREAMS.add(new StreamsFixture(reference, streamsState.resolve("reference")));
+            STREAMS.add(new StreamsFixture(tested, streamsState.resolve("tested")));
+        }
     }
 
     private static void compare(ToolLine line) throws Exception {
