@@ -22,7 +22,10 @@ public final class Explanation {
         CommandFailure failure = CommandFailure.from(rejected);
         return switch (rejected.code()) {
             case DEADLINE_EXCEEDED -> timedOut(rejected);
-            case UNREACHABLE -> unreachable(rejected);
+            case UNREACHABLE ->
+                    String.valueOf(rejected.getMessage()).contains("the KDC")
+                            ? failure.next("check that the KDC in krb5.conf is up")
+                            : unreachable(rejected);
             case OFFSET_OUT_OF_RANGE -> outOfRange(failure);
             case STORAGE_FAULT -> storageFault(rejected);
             case CORRUPT_BATCH -> corrupt(rejected, failure);
