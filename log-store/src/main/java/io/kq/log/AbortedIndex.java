@@ -17,9 +17,10 @@ import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a log's aborted transactions. Those of the active segment are in the producer table. Those
- * of a sealed segment are in the producer snapshot at its end, or else are rebuilt from its
- * batches. Any thread; blocks unless the segments were used or written recently.
+ * Finds a log's aborted transactions, like Kafka's transaction index. Those of the active segment
+ * are in the in-memory producer table. Those of an older (sealed) segment are in the producer
+ * snapshot that was written when it was rolled, or else are rebuilt by scanning its batches. Any
+ * thread may call it. It blocks on file I/O unless the transactions of the segments are cached.
  */
 final class AbortedIndex {
     private final LogContents contents;
@@ -56,7 +57,7 @@ final class AbortedIndex {
         List<AbortedTransaction> found = new ArrayList<>();
         List<Segment> all = segments.all();
         for (int i = Math.max(0, segments.floorIndex(fromOffset)); i + 1 < all.size(); i++) {
-            TransactionSnapshot atEnd = sealed(all, i);
+            TransactionSnapshot atEnd = atSegmentEnd(all, i);
             atEnd.collectAborts(fromOffset, toOffset, found);
             long end = all.get(i + 1).baseOffset();
             if (end > lastAbortOffset || (end >= toOffset && !atEnd.hasOpenBelow(toOffset))) {
@@ -67,7 +68,7 @@ final class AbortedIndex {
         return found;
     }
 
-    /** Whether {@link #find} from this offset needs no file. Never blocks. */
+    /** Whether {@link #find} from this offset can answer without reading a file. Never blocks. */
     boolean isInMemory(long fromOffset) {
         SegmentList segments = contents.segments();
         List<Segment> all = segments.all();
@@ -89,14 +90,16 @@ final class AbortedIndex {
         }
     }
 
-    private TransactionSnapshot sealed(List<Segment> all, int index) throws IOException {
+    /** Returns the transaction state at the end of the sealed segment {@code all.get(index)}. */
+    private TransactionSnapshot atSegmentEnd(List<Segment> all, int index) throws IOException {
         int truncationsAtStart = contents.truncationCounter();
         Segment segment = all.get(index);
         Optional<TransactionSnapshot> known = cached(segment);
         if (known.isPresent()) {
             return known.get();
         }
-        // The snapshot can list transactions whose markers compaction has removed.
+        // Generation 0 means that compaction has never rewritten the segment. Otherwise the
+        // snapshot can list transactions whose markers compaction has removed.
         if (segment.generation() == 0) {
             known =
                     syncer.transactionsAt(all.get(index + 1).baseOffset())
@@ -107,13 +110,16 @@ final class AbortedIndex {
                 : rebuild(all, index, truncationsAtStart);
     }
 
-    /** Scans from the nearest segment start at which the open transactions are known. */
+    /**
+     * Rebuilds the transaction state at the end of a segment by scanning batches, from the nearest
+     * segment start at which the open transactions are known.
+     */
     private TransactionSnapshot rebuild(List<Segment> all, int index, int truncationsAtStart)
             throws IOException {
         int first = index;
-        Optional<TransactionSnapshot> known = atStart(all, first);
+        Optional<TransactionSnapshot> known = atSegmentStart(all, first);
         while (known.isEmpty() && first > 0) {
-            known = atStart(all, --first);
+            known = atSegmentStart(all, --first);
         }
         TransactionSnapshot state = known.orElse(TransactionSnapshot.NONE);
         for (Segment segment : all.subList(first, index + 1)) {
@@ -122,7 +128,8 @@ final class AbortedIndex {
         return state;
     }
 
-    private Optional<TransactionSnapshot> atStart(List<Segment> all, int index) throws IOException {
+    private Optional<TransactionSnapshot> atSegmentStart(List<Segment> all, int index)
+            throws IOException {
         Optional<TransactionSnapshot> known =
                 index == 0 ? Optional.empty() : cached(all.get(index - 1));
         return known.isPresent() ? known : syncer.transactionsAt(all.get(index).baseOffset());

@@ -91,9 +91,9 @@ final class AppendChecks {
     }
 
     /**
-     * Selects a client's batches for one write. The first has already passed validation and the
-     * sequence check. A batch whose keys must still be checked is written alone, because that check
-     * is rate-limited.
+     * Selects and stamps the client batches that share one file write. The first batch has already
+     * passed validation and the sequence check. A batch whose keys must still be checked is written
+     * alone, because that check is rate-limited.
      */
     record ClientRules(int leaderEpoch, LogConfig config, long nowMillis)
             implements RunChoice.Rules {
@@ -154,8 +154,10 @@ final class AppendChecks {
     }
 
     /**
-     * Trims a placeholder batch that straddles the log end offset to the part that this log lacks.
-     * The leader's compaction can merge offsets that a follower has with offsets that it has not.
+     * Trims a placeholder batch (an empty batch that covers offsets whose records compaction has
+     * removed) that straddles the log end offset to the part that this log lacks. The leader's
+     * compaction can merge offsets that a follower has and offsets that it lacks into one
+     * placeholder.
      */
     private static BatchBytes trimPlaceholder(long endOffset, BatchBytes batch) {
         RecordBatchHeader header = batch.header();

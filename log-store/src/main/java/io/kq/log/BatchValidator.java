@@ -26,13 +26,23 @@ import java.util.Optional;
  */
 public final class BatchValidator {
 
-    /** Records up to this size are decompressed and rewritten without a budget. */
+    /**
+     * A batch whose records take at most this many bytes is decompressed and rewritten directly. A
+     * larger one counts against the node's limits on decompression.
+     */
     private static final int SMALL_BYTES = 1 << 20;
 
-    /** Keeps a few bytes with an odd header from costing an event loop a whole small batch. */
+    /**
+     * The largest compression ratio that is accepted outside the rate limit when only an irregular
+     * header requires validation. Otherwise a tiny request could make an event loop decompress
+     * {@link #SMALL_BYTES}.
+     */
     private static final long EXPANSION_MAX = 100;
 
-    /** Correcting offset deltas takes two more copies of the records than the budget covers. */
+    /**
+     * The largest batch whose offset deltas are corrected. The correction makes two more copies of
+     * the records, which the memory budget for decompression does not cover.
+     */
     private static final int RENUMBERED_BYTES_MAX = 8 << 20;
 
     private final LogConfig config;
@@ -45,9 +55,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Validates the batch only if its topic or its header requires it; otherwise returns it unread.
-     * For an event loop, unless it {@link #isSlow}: large batches are subject to the node's
-     * limiter.
+     * Validates the batch only if the topic's configs or an irregular header require it; otherwise
+     * returns it unread. An event loop may call this unless {@link #isSlow} is true, because the
+     * node's limiter restricts how often large batches are decompressed.
      */
     public BatchBytes validateIfNeeded(BatchBytes batch, long nowMillis) {
         RecordBatchHeader header = batch.header();
@@ -80,9 +90,9 @@ public final class BatchValidator {
     }
 
     /**
-     * Whether a record of the batch has a delivery time, if that is quick enough to find out on an
-     * event loop; otherwise empty, and {@link #validate} tells. No record of a malformed batch can
-     * be delivered, so it has none.
+     * Returns whether a record of the batch has a scheduled delivery time. Returns empty if finding
+     * out would take too long for an event loop; the caller then uses {@link #validate}. Returns
+     * false for a malformed batch, because none of its records can be delivered.
      */
     public static Optional<Boolean> findsDeliveryTime(BatchBytes batch) {
         if (batch.isValidated() || !batch.mayHaveDeliveryTime()) {
@@ -130,7 +140,10 @@ public final class BatchValidator {
                                         records -> validate(batch, records, nowMillis)));
     }
 
-    /** A batch that is too far ahead is not: the error has to list the records at fault. */
+    /**
+     * Whether the header is acceptable as it is, so that the records need not be read. A timestamp
+     * that is too far ahead makes it irregular, because the error has to list the records at fault.
+     */
     private boolean isRegular(RecordBatchHeader header, long nowMillis) {
         boolean timed =
                 config.timestampType() == LogConfig.TimestampType.LOG_APPEND_TIME
@@ -146,13 +159,17 @@ public final class BatchValidator {
         return wanted.isPresent() && wanted.get().codec().id() != header.codecId();
     }
 
-    /** Empty if more than {@code bytesMax} would have to be copied or decompressed. */
+    /**
+     * Returns the validated batch, or empty if more than {@code bytesMax} bytes would have to be
+     * copied or decompressed.
+     */
     private Optional<BatchBytes> validateWithin(BatchBytes batch, int bytesMax, long nowMillis) {
         AppendChecks.checkEnvelope(batch, config);
         AppendChecks.checkCrc(batch);
         RecordBatchHeader header = batch.header();
         CompressionCodec codec = CompressionCodec.ofId(header.codecId());
-        // An uncompressed batch of ordinary size costs its sender as much as it costs to scan.
+        // An uncompressed batch of ordinary size is scanned regardless of bytesMax, because the
+        // work is proportional to the bytes that the client had to send.
         if (codec == CompressionCodec.NONE
                 && !changesCodec(header)
                 && (batch.isContiguous() || batch.sizeBytes() <= MessageLimits.MESSAGE_BYTES_MAX)) {
@@ -182,7 +199,8 @@ public final class BatchValidator {
         if (summary.inSequence() && !changesCodec(sent)) {
             return withCanonicalHeader(batch, summary);
         }
-        // A batch that is only renumbered may be on an event loop, so it gets the default level.
+        // A batch whose offset deltas alone are corrected may be on an event loop, so it is
+        // recompressed at the codec's default level.
         BatchBytes rewritten =
                 BatchRewrite.compressed(
                         BatchRewrite.canonical(sent, summary.maxTimestamp()),

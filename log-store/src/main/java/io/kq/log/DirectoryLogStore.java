@@ -199,7 +199,7 @@ final class DirectoryLogStore implements LogStore {
                             services,
                             recovered,
                             config,
-                            this::checkpointToFree);
+                            this::checkpointUsingSpareSpace);
             logs.put(partition, log);
             present.add(partition);
             return log;
@@ -214,7 +214,7 @@ final class DirectoryLogStore implements LogStore {
 
     private void finishRemoval(TopicIdPartition partition) {
         try {
-            removal.finish(partition).ifPresent(aside -> freeLater(aside, -1));
+            removal.finish(partition).ifPresent(movedTo -> freeLater(movedTo, -1));
         } catch (IOException e) {
             throw storageError("delete", layout.directoryOf(partition), e);
         }
@@ -295,10 +295,10 @@ final class DirectoryLogStore implements LogStore {
     private void remove(Set<TopicIdPartition> partitions, Function<TopicIdPartition, Path> target) {
         Map<TopicIdPartition, Integer> indexIds = new HashMap<>();
         partitions.forEach(partition -> indexIds.put(partition, abandon(partition)));
-        // Index rows are deleted in the background, which would also hit a new log with the same
-        // id.
+        // Index rows are deleted in the background by index id. That deletion would also remove the
+        // rows of a new log with the same id, so the ids must not be reused.
         indexIds.values().forEach(ids::retireId);
-        forget(partitions);
+        removeFromCheckpoint(partitions);
         Map<Path, Integer> renamed = new HashMap<>();
         RejectedException failure = null;
         for (var entry : indexIds.entrySet()) {
@@ -336,10 +336,10 @@ final class DirectoryLogStore implements LogStore {
         }
     }
 
-    private Optional<Path> rename(TopicIdPartition partition, Path aside) throws IOException {
+    private Optional<Path> rename(TopicIdPartition partition, Path movedTo) throws IOException {
         services.quarantine().leave(partition);
         present.remove(partition);
-        return removal.setAside(partition, aside);
+        return removal.setAside(partition, movedTo);
     }
 
     /**
@@ -348,10 +348,10 @@ final class DirectoryLogStore implements LogStore {
      * without a directory, which means data loss. A failed write is only logged, because deletion
      * must work on a full disk.
      */
-    private void forget(Set<TopicIdPartition> partitions) {
+    private void removeFromCheckpoint(Set<TopicIdPartition> partitions) {
         partitions.forEach(checkpoints::forget);
         try {
-            checkpointToFree();
+            checkpointUsingSpareSpace();
         } catch (IOException e) {
             LOG.warn("Checkpoint still lists deleted partitions count={}", partitions.size(), e);
         }
@@ -438,10 +438,11 @@ final class DirectoryLogStore implements LogStore {
     }
 
     /**
-     * Writes the checkpoint that must precede a deletion. On a full disk it deletes the spare file
-     * to make room, because otherwise no space could ever be freed.
+     * Writes the checkpoint that must precede a deletion. On a full disk it deletes the spare file,
+     * which exists only to reserve space for this write, because otherwise no space could ever be
+     * freed.
      */
-    private void checkpointToFree() throws IOException {
+    private void checkpointUsingSpareSpace() throws IOException {
         try {
             checkpoint();
         } catch (IOException e) {
@@ -478,7 +479,7 @@ final class DirectoryLogStore implements LogStore {
         services.indexStore().close();
         try {
             if (failure == null && services.disk().current() != DiskHealth.FAILED) {
-                checkpointToFree();
+                checkpointUsingSpareSpace();
                 checkpoints.markClean();
             } else {
                 LOG.warn("Stopped uncleanly directory={}", layout.root(), failure);

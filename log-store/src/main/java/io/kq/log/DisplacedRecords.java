@@ -20,11 +20,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Appends the records of {@link io.kq.log.layout.DisplacedName displaced segments} to the end of
- * their log, at new offsets, so that the offsets that consumers have committed stay valid.
+ * their log. A displaced segment is a file that recovery took out of the log because other records
+ * were written at its offsets. Its records get new offsets, so the offsets that consumers have
+ * committed stay valid.
  *
- * <p>Only for the sole replica of a partition that is not compacted, when it becomes leader. Among
- * several replicas each would append its own copy, and in a compacted log an old value would
- * supersede a newer one.
+ * <p>Call this only for the sole replica of a partition that is not compacted, when it becomes
+ * leader. With several replicas each would append its own copy, and in a compacted log an old value
+ * would supersede a newer one.
  */
 public final class DisplacedRecords {
 
@@ -34,8 +36,9 @@ public final class DisplacedRecords {
     private DisplacedRecords() {}
 
     /**
-     * Deletes each file once its records are durable in the log: a failure or crash before that
-     * appends them again the next time. Blocking if there is such a file.
+     * Restores all displaced segments of the log, and blocks if there are any. Each file is deleted
+     * once its records are durable in the log. After a failure or crash before that, the next call
+     * appends them again.
      */
     public static void restore(PartitionLog log, int leaderEpoch, long nowMillis) {
         for (Path file : log.recovery().displaced()) {
@@ -71,7 +74,10 @@ public final class DisplacedRecords {
         LOG.warn("Kept a displaced segment that could be read only in part file={}", kept);
     }
 
-    /** Stops at the first damaged batch; returns whether there was none. */
+    /**
+     * Appends the file's missing batches, up to the first damaged one. Returns true if the whole
+     * file was intact.
+     */
     private static boolean append(Path path, PartitionLog log, int leaderEpoch, long nowMillis)
             throws IOException {
         try (LogFile file = FILES.openReadOnly(path)) {

@@ -70,10 +70,11 @@ final class DurabilityWatch {
     }
 
     /**
-     * Fails the waits for offsets beyond the log's end, which began too late for {@link #cut}.
+     * Fails the waiters for offsets beyond the log end. Those began to wait after a truncation had
+     * already called {@link #cut}.
      *
-     * @param logEndOffset read under the lock, so that a wait for a new append is never failed
-     * @return whether other waits remain
+     * @param logEndOffset is read under the lock, so that a waiter for a new append is never failed
+     * @return whether other waiters remain
      */
     boolean failTruncated(LongSupplier logEndOffset) {
         List<Waiter> truncated = new ArrayList<>();

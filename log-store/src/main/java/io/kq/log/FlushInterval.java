@@ -1,11 +1,11 @@
 package io.kq.log;
 
 /**
- * When a replica starts an fsync that no acknowledgement waits for: Kafka's {@code flush.messages}
- * and {@code flush.ms}.
+ * The thresholds at which a replica starts a background fsync, which no acknowledgement waits for:
+ * Kafka's {@code flush.messages} and {@code flush.ms}.
  *
- * @param recordCountMax after so many records
- * @param delayMillisMax so long after a record was appended
+ * @param recordCountMax an fsync starts when this many records are unsynced
+ * @param delayMillisMax an fsync starts this long after a record was appended
  */
 public record FlushInterval(long recordCountMax, long delayMillisMax) {
 

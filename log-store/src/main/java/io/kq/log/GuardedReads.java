@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * Wraps the operations that read a log's files, and turns their failures into errors for the
  * caller.
  *
- * <p>Corruption quarantines the replica, unless the read overlapped a truncation or the log was
- * closed: such a read can see invalid bytes in an intact log. A read whose segment was deleted
- * concurrently is retried. Thread-safe.
+ * <p>Corruption quarantines the replica (takes it out of service until it is fetched again), unless
+ * the read overlapped a truncation or the log was closed: such a read can see invalid bytes in an
+ * intact log. A read whose segment was deleted concurrently is retried. Thread-safe.
  */
 final class GuardedReads {
 
@@ -42,13 +42,14 @@ final class GuardedReads {
     private volatile @Nullable RejectedException closedError;
 
     /** An operation that reads the log's files. */
-    interface Look<T> {
+    interface ReadOperation<T> {
         /**
          * Runs the operation.
          *
-         * @param damages receives corruption that is found later, such as when a slice is verified
+         * @param damageHandler receives corruption that is found later, such as when a slice is
+         *     verified
          */
-        T into(DamageHandler damages) throws IOException;
+        T run(DamageHandler damageHandler) throws IOException;
     }
 
     GuardedReads(
@@ -64,19 +65,22 @@ final class GuardedReads {
         this.onQuarantine = onQuarantine;
     }
 
-    /** Runs a read and returns its result. Failures are thrown as {@link RejectedException}. */
-    <T> T looking(Look<T> read) {
+    /**
+     * Runs an operation that reads the log's files, and returns its result. It is retried if a
+     * segment was deleted meanwhile. Other failures are thrown as {@link RejectedException}.
+     */
+    <T> T looking(ReadOperation<T> read) {
         int truncationsNow = contents.truncationCounter();
-        DamageHandler damages = damage -> damaged(damage, truncationsNow);
+        DamageHandler damageHandler = damage -> damaged(damage, truncationsNow);
         while (true) {
-            SegmentList seen = contents.segments();
+            SegmentList segmentsAtStart = contents.segments();
             try {
-                return read.into(damages);
+                return read.run(damageHandler);
             } catch (DamagedLogException e) {
-                throw damages.onDamage(e.damage());
+                throw damageHandler.onDamage(e.damage());
             } catch (IOException e) {
-                if (!wasDeletedMeanwhile(e, seen)) {
-                    throw failed(e, damages);
+                if (!wasDeletedMeanwhile(e, segmentsAtStart)) {
+                    throw failed(e, damageHandler);
                 }
             } catch (StorageFaultException e) {
                 // The index reads segments too, and reports their I/O errors unchecked.
@@ -89,10 +93,10 @@ final class GuardedReads {
     /**
      * Whether retention or compaction deleted the file during the read, so that a retry can work.
      */
-    private boolean wasDeletedMeanwhile(IOException cause, SegmentList seen) {
+    private boolean wasDeletedMeanwhile(IOException cause, SegmentList segmentsAtStart) {
         return cause instanceof NoSuchFileException missing
                 && closedError == null
-                && !contents.segments().equals(seen)
+                && !contents.segments().equals(segmentsAtStart)
                 && !isPartOfLog(Path.of(missing.getFile()));
     }
 
@@ -100,7 +104,10 @@ final class GuardedReads {
         return contents.segments().all().stream().anyMatch(s -> s.path().equals(file));
     }
 
-    /** Reports corruption for a caller that excludes truncation while it reads. */
+    /**
+     * Quarantines the replica and returns the error to throw. The caller must ensure that no
+     * truncation overlapped its read.
+     */
     RejectedException damaged(Damage damage) {
         return damaged(damage, contents.truncationCounter());
     }
@@ -124,7 +131,7 @@ final class GuardedReads {
         return rejection;
     }
 
-    private RejectedException failed(IOException cause, DamageHandler damages) {
+    private RejectedException failed(IOException cause, DamageHandler damageHandler) {
         if (cause instanceof NoSuchFileException missing) {
             RejectedException closed = closedError;
             if (closed != null) {
@@ -132,7 +139,8 @@ final class GuardedReads {
             }
             Path file = Path.of(missing.getFile());
             if (isPartOfLog(file)) {
-                return damages.onDamage(new Damage(file, 0, "expected a segment file, found none"));
+                return damageHandler.onDamage(
+                        new Damage(file, 0, "expected a segment file, found none"));
             }
         }
         LOG.error("Read failed partition={} directory={}", partition, directory, cause);

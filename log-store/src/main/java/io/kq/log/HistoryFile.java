@@ -11,9 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a log's {@link HistoryMark} in the file {@code history} of its directory. The first line
- * has the mark's two leader epochs. A second line is present while the log start offset is
- * inferred. Thread-safe.
+ * Stores a log's {@link HistoryMark} in the file {@code history} of its directory. The mark is two
+ * leader epochs that say how far the log is known to match its leaders' logs; elections use it to
+ * compare replicas. The file's first line has those epochs. A second line is present while the log
+ * start offset is <em>inferred</em>, that is, taken from the oldest segment because the checkpoint
+ * was lost. Thread-safe.
  */
 final class HistoryFile implements LogHistory {
 

@@ -98,9 +98,9 @@ final class Housekeeping {
     }
 
     /**
-     * Reports the total bytes appended to the directory. If too many have accumulated since the
-     * last round of syncs, the next round starts at once, because crash recovery would have to read
-     * them all.
+     * Receives the total bytes appended to the directory so far. If too many have accumulated since
+     * the last round of syncs, the next round starts at once, because crash recovery would have to
+     * read them all.
      */
     void taken(long bytes) {
         appendedBytes = bytes;
@@ -127,17 +127,17 @@ final class Housekeeping {
     }
 
     private void indexAll() {
-        taken(toIndex).forEach(ReplicaLog::drainIndex);
+        takeAll(toIndex).forEach(ReplicaLog::drainIndex);
     }
 
     private void syncAll() {
         appendedBytesAtRound = appendedBytes;
         earlyRoundQueued.set(false);
-        taken(toSync).forEach(ReplicaLog::syncInBackground);
+        takeAll(toSync).forEach(ReplicaLog::syncInBackground);
         afterSyncs.run();
     }
 
-    private synchronized List<ReplicaLog> taken(Set<ReplicaLog> from) {
+    private synchronized List<ReplicaLog> takeAll(Set<ReplicaLog> from) {
         List<ReplicaLog> logs = new ArrayList<>(from);
         from.clear();
         return logs;

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** Assigns the ids under which the partitions of one directory are indexed. Any thread. */
+/**
+ * Assigns index ids: the numbers that prefix each partition's rows in the RocksDB index of one data
+ * directory. Thread-safe.
+ */
 final class IndexIds {
 
     private final StoreLayout layout;
@@ -45,7 +48,8 @@ final class IndexIds {
     }
 
     /**
-     * Reads one file per partition. It runs for the first new partition, so startup does not wait.
+     * Returns the largest index id of the directory's partitions, or -1. It reads one file per
+     * partition, so it runs when the first new partition is created, and not at startup.
      */
     private int largestId() throws IOException {
         int largest = -1;

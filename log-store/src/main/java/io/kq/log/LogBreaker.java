@@ -7,11 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a replica out of service when a bug makes its state in memory untrustworthy. A tripped log
- * changes no file any more and does not close cleanly, so the next start recovers it as after a
- * crash. Unlike a damaged log, it is not deleted: its files may be the best copy.
+ * A circuit breaker that takes a replica out of service when a bug makes its state in memory
+ * untrustworthy. A tripped log changes no file any more and does not close cleanly, so the next
+ * start recovers it as after a crash. Unlike a damaged log, it is not deleted: its files may be the
+ * best copy.
  *
- * <p>Any thread. It takes no lock, so it can be tripped under any.
+ * <p>Thread-safe. It takes no lock, so a caller may trip it while holding any lock.
  */
 public final class LogBreaker {
 
@@ -24,7 +25,7 @@ public final class LogBreaker {
     }
 
     /**
-     * Reports the bug and trips.
+     * Reports the bug and takes the replica out of service.
      *
      * @return the error for the operation that met the bug, whose effect is unknown
      */
@@ -41,7 +42,10 @@ public final class LogBreaker {
         return stopped.indefinite();
     }
 
-    /** The exception to throw in place of {@code failure}. */
+    /**
+     * Trips the breaker if {@code failure} is a bug, and not an expected error. Returns the
+     * exception that the caller must throw.
+     */
     RuntimeException tripIfBug(RuntimeException failure) {
         return Bugs.isBug(failure) ? trip(failure) : failure;
     }

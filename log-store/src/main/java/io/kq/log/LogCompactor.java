@@ -231,7 +231,10 @@ final class LogCompactor {
         }
     }
 
-    /** After a crash, recovery deletes the segments that the replacement's name covers. */
+    /**
+     * Asserts that the replacement's file name covers exactly the replaced segments. After a crash,
+     * recovery deletes the segments that this name covers.
+     */
     private void checkCovers(Replacement replacement, int first, int count) {
         List<Segment> segments = contents.segments().all();
         long from = segments.get(first).baseOffset();
@@ -270,7 +273,7 @@ final class LogCompactor {
 
         @Override
         public LongPredicate rememberedBatches(long endOffset) throws IOException {
-            Optional<Set<Long>> committed = syncer.rememberedAt(endOffset);
+            Optional<Set<Long>> committed = syncer.retryableBatchesAt(endOffset);
             if (committed.isEmpty()) {
                 return baseOffset -> true;
             }

@@ -31,18 +31,20 @@ record LogLookups(
     Optional<TimestampAndOffset> byTimestamp(long timestampMillis, long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
         return reads.looking(
-                damages -> TimedRecords.find(reader, contents, index, timestampMillis, bound));
+                damageHandler ->
+                        TimedRecords.find(reader, contents, index, timestampMillis, bound));
     }
 
-    /*
-     * Why not the log's running maximum? It includes records that are uncommitted, deleted or
-     * truncated. The last batch is a lower bound instead, and usually the answer: the index then
-     * skips everything that is older.
+    /**
+     * Finds the record with the largest timestamp below {@code upperBound}. The log's running
+     * maximum cannot be used, because it includes uncommitted, deleted and truncated records. The
+     * search instead starts with the last batch's timestamp as a lower bound, which is usually the
+     * answer, so the index skips everything older.
      */
     Optional<TimestampAndOffset> maxTimestamp(long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
         return reads.looking(
-                damages -> {
+                damageHandler -> {
                     long start = contents.logStartOffset();
                     long floor =
                             newestFrom(Math.max(start, bound - 1), 0, bound)
@@ -81,7 +83,7 @@ record LogLookups(
 
     long batchTimestampAt(long offset) {
         try {
-            return reads.looking(damages -> readTimestamp(offset, damages));
+            return reads.looking(damageHandler -> readTimestamp(offset, damageHandler));
         } catch (RejectedException e) {
             if (e.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
                 return -1;
@@ -90,9 +92,13 @@ record LogLookups(
         }
     }
 
-    /** Reads only the header: a partition can have many producers, and a batch can be large. */
-    private long readTimestamp(long offset, DamageHandler damages) throws IOException {
-        try (LogSlice batch = reader.read(offset, Long.MAX_VALUE, 1, index, false, damages)) {
+    /**
+     * Returns the max timestamp of the batch at an offset, or -1 if there is none. It reads only
+     * the header, because it is called for each of a partition's producers and a batch can be
+     * large.
+     */
+    private long readTimestamp(long offset, DamageHandler damageHandler) throws IOException {
+        try (LogSlice batch = reader.read(offset, Long.MAX_VALUE, 1, index, false, damageHandler)) {
             if (batch.sizeBytes() == 0) {
                 return -1;
             }
@@ -104,7 +110,9 @@ record LogLookups(
 
     /**
      * Returns a lower bound on the append mark of the batch at this offset, or -1 if none is known.
-     * See {@link StoreServices#isHot}. Never blocks.
+     * The append mark is the total bytes that had been appended to the data directory before the
+     * batch; {@link StoreServices#isHot} uses it to guess whether the batch is in the page cache.
+     * Never blocks.
      */
     long markAt(long offset) {
         long recent = contents.segments().recentMarkAt(offset);
@@ -113,7 +121,7 @@ record LogLookups(
 
     long bytesFrom(long offset) {
         return reads.looking(
-                damages -> {
+                damageHandler -> {
                     long endOffset = contents.tail().endOffset();
                     SegmentList segments = contents.segments();
                     if (offset >= endOffset) {
@@ -150,7 +158,7 @@ record LogLookups(
 
     int epochAt(long offset) {
         int epoch = -1;
-        for (LeaderEpochStart start : reads.looking(damages -> index.epochs())) {
+        for (LeaderEpochStart start : reads.looking(damageHandler -> index.epochs())) {
             if (start.startOffset() <= offset) {
                 epoch = start.leaderEpoch();
             }
@@ -163,7 +171,7 @@ record LogLookups(
         if (tail.lastLeaderEpoch() >= 0 && leaderEpoch >= tail.lastLeaderEpoch()) {
             return new EpochEnd(tail.lastLeaderEpoch(), tail.endOffset());
         }
-        List<LeaderEpochStart> starts = reads.looking(damages -> index.epochs());
+        List<LeaderEpochStart> starts = reads.looking(damageHandler -> index.epochs());
         long logStart = contents.logStartOffset();
         int found = -1;
         long end = logStart;
@@ -185,7 +193,8 @@ record LogLookups(
      * @throws RejectedException INVALID_ARGUMENT if no batch starts there
      */
     LogTail batchStartingAt(long offset, TopicIdPartition partition) {
-        return reads.looking(damages -> Optional.ofNullable(reader.placeOf(offset, index)))
+        return reads.looking(
+                        damageHandler -> Optional.ofNullable(reader.locateBatch(offset, index)))
                 .filter(found -> offset >= contents.logStartOffset())
                 .orElseThrow(
                         () ->

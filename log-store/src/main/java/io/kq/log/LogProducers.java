@@ -122,7 +122,7 @@ final class LogProducers {
         return transactional;
     }
 
-    /** Runs {@code query} under the lock. It must not keep a reference to the table. */
+    /** Runs {@code query} under the lock. The query must not keep a reference to the table. */
     <T> T find(Function<ProducerTable, T> query) {
         lock.lock();
         try {
@@ -141,7 +141,10 @@ final class LogProducers {
                                 : Optional.of(known.snapshot(contents.tail().endOffset())));
     }
 
-    /** Calls {@link ProducerTable#inheritBefore} under the lock. */
+    /**
+     * Stops detecting duplicates of the batches before {@code offset}, which were copied from
+     * another topic. Takes the lock.
+     */
     void inheritBefore(long offset) {
         lock.lock();
         try {

@@ -71,7 +71,7 @@ final class LogReader implements IndexedLog {
      * Implements {@link PartitionLog#read}.
      *
      * @param hot whether the bytes are assumed to be in the page cache
-     * @param damages receives any corruption that is found when the slice is verified
+     * @param damageHandler receives any corruption that is found when the slice is verified
      */
     LogSlice read(
             long fromOffset,
@@ -79,7 +79,7 @@ final class LogReader implements IndexedLog {
             int maxBytes,
             PartitionIndex index,
             boolean hot,
-            DamageHandler damages)
+            DamageHandler damageHandler)
             throws IOException {
         LogTail tail = contents.tail();
         long logStart = contents.logStartOffset();
@@ -115,7 +115,12 @@ final class LogReader implements IndexedLog {
                             range.sizeBytes() == 0
                                     ? new EmptySlice(fromOffset)
                                     : new FileSlice(
-                                            segment.file(), open, range, hot, damages, memory);
+                                            segment.file(),
+                                            open,
+                                            range,
+                                            hot,
+                                            damageHandler,
+                                            memory);
                     return slice;
                 }
             } finally {
@@ -214,8 +219,8 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * Returns the batch at the offset if an earlier read ended there, or else the index's floor
-     * entry.
+     * Returns the entry from which to scan for an offset: the exact batch if an earlier read ended
+     * there, or else the index's last entry at or before the offset. Null if there is neither.
      */
     private @Nullable SparseEntry floor(long offset, PartitionIndex index) {
         SparseEntry next = nextReads.at(offset);
@@ -318,10 +323,10 @@ final class LogReader implements IndexedLog {
     }
 
     /**
-     * Locates the batch that starts at {@code offset}, or the placeholder batch that covers it.
-     * Returns null if there is neither.
+     * Locates the batch that starts at {@code offset}, or the placeholder (an empty batch left by
+     * compaction) that covers it. Returns null if there is neither.
      */
-    @Nullable LogTail placeOf(long offset, PartitionIndex index) throws IOException {
+    @Nullable LogTail locateBatch(long offset, PartitionIndex index) throws IOException {
         SegmentList segments = contents.segments();
         int i = segments.floorIndex(offset);
         if (i < 0) {

@@ -16,10 +16,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scrubber's cursor over one log. It checks the structure and CRC of the batches, a few
- * megabytes per step, up to the offset that was durable when the scan began. It holds no lock or
- * file between steps, and continues after retention, compaction and truncation. Not thread-safe;
- * steps block.
+ * The cursor over one log of the scrubber, the background task that looks for corruption. It checks
+ * the structure and CRC of the batches, a few megabytes per step, up to the offset that was durable
+ * when the scan began. It holds no lock or file between steps, and continues after retention,
+ * compaction and truncation. Not thread-safe; steps block.
  */
 public final class LogScan {
 
@@ -57,7 +57,10 @@ public final class LogScan {
         return next.endOffset();
     }
 
-    /** Also true once the log is closed, deleted, quarantined or out of service. */
+    /**
+     * Whether the scan has reached its end, or the log is closed, deleted, quarantined or out of
+     * service.
+     */
     public boolean isDone() {
         return !isInService()
                 || firstUnchecked() >= Math.min(endOffset, contents.tail().endOffset());
@@ -88,7 +91,10 @@ public final class LogScan {
                 : Optional.empty();
     }
 
-    /** Starts the repair of what {@link #step} has just found, as a failed read would. */
+    /**
+     * Quarantines the replica for the corruption that {@link #step} has just found, as a failed
+     * read would, so that it is fetched again.
+     */
     public void quarantine(Damage damage) {
         RejectedException unused = reads.damaged(damage, truncationsAtSeek);
     }

@@ -49,11 +49,13 @@ public interface LogStore extends AutoCloseable {
      * io.kq.log.disk.Placement} places new ones. A failed directory affects only its own
      * partitions.
      *
-     * @param directories the first must open. Any other that cannot be read or written is offline,
-     *     which is logged and reported by {@link #directories}.
+     * @param directories the data directories. The call fails if the first cannot be opened. Any
+     *     other that cannot be read or written is offline, which is logged and reported by {@link
+     *     #directories}.
      * @param offline directories that are known to be unusable, with the reason; they are not
      *     touched
-     * @param faults called once for each directory that stops accepting writes, as above
+     * @param faults called once for each directory that stops accepting writes. It must not block
+     *     or call the store.
      * @throws RejectedException NOT_READY if another process has locked one of them, or the error
      *     from opening the first
      */
@@ -90,7 +92,10 @@ public interface LogStore extends AutoCloseable {
     /** The partitions that have a log here, open or not. */
     Set<TopicIdPartition> partitions();
 
-    /** The partitions in one of the {@link #directories}: all of them, if there is only one. */
+    /**
+     * Returns the partitions that have a log in the given data directory. The default
+     * implementation is for a store with a single directory, and returns all partitions.
+     */
     default Set<TopicIdPartition> partitionsIn(Path directory) {
         return partitions();
     }
@@ -100,23 +105,25 @@ public interface LogStore extends AutoCloseable {
      * the log's tail, and {@link PartitionLog#recovery()} reports the result.
      *
      * @param topicName used in {@code partition.properties} and in log messages
-     * @throws RejectedException DISK_FULL or STORAGE_FAULT. The latter also if the log is in two
-     *     directories, may be in an offline one, or is corrupt below its recovery point. A corrupt
-     *     log is left unchanged and is quarantined until it is deleted and fetched again; the
-     *     message names the file and position.
+     * @throws RejectedException DISK_FULL or STORAGE_FAULT. STORAGE_FAULT is also thrown if the log
+     *     exists in two directories, may be in an offline directory, or is corrupt below its
+     *     recovery point. A corrupt log is left unchanged, and cannot be opened until it is deleted
+     *     and fetched again from the leader; the message names the file and position.
      */
     PartitionLog open(TopicIdPartition partition, String topicName, LogConfig config);
 
     /**
-     * Tells which partitions an earlier process may have stored. No other can be in a directory
-     * that has been offline since, so {@link #open} creates its log in another one. Any thread.
+     * Tells the store which partitions existed before this process started. While a data directory
+     * is offline, {@link #open} refuses to create a missing log for those, because the log may be
+     * in the offline directory. It still creates the logs of newer partitions. Any thread may call
+     * this.
      */
     default void setPreexisting(Predicate<TopicIdPartition> preexisting) {}
 
     /**
      * Closes and deletes a partition's log, open or not, if there is one. Its directory is renamed
-     * at once and its files are deleted in the background, which resumes after a crash. Open slices
-     * stay readable.
+     * at once and its files are deleted in the background, which resumes after a crash. The results
+     * of earlier reads stay readable until they are closed.
      */
     default void delete(TopicIdPartition partition) {
         delete(Set.of(partition));
@@ -125,23 +132,37 @@ public interface LogStore extends AutoCloseable {
     /**
      * Deletes several logs, with no more fsyncs than for one.
      *
-     * @throws RejectedException STORAGE_FAULT or DISK_FULL if a log remains; all were attempted
+     * @throws RejectedException STORAGE_FAULT or DISK_FULL if any log could not be deleted. The
+     *     others are deleted all the same.
      */
     void delete(Set<TopicIdPartition> partitions);
 
     /**
-     * Like {@link #delete}, but keeps the files until {@link #releaseDamaged} if the disk has room
-     * for a second copy.
+     * Removes a corrupt log from the store, so that the replica can be fetched again. Unlike {@link
+     * #delete}, it moves the files to another directory and keeps them until {@link
+     * #releaseDamaged}, provided that the disk has room for both them and the new copy.
      */
     void setAsideDamaged(TopicIdPartition partition);
 
-    /** Like {@link #delete}, but keeps the files until an operator removes them. */
+    /**
+     * Removes a stray log from the store: one that the cluster metadata does not account for.
+     * Unlike {@link #delete}, it moves the files to another directory and keeps them until an
+     * operator removes them.
+     */
     void setAsideStray(TopicIdPartition partition);
 
-    /** The directories that {@link #setAsideStray} has left, also in earlier processes. */
+    /**
+     * Returns the directories of the stray logs that {@link #setAsideStray} has moved, in this
+     * process or an earlier one.
+     */
     List<Path> strays();
 
-    /** Deletes, in the background, the damaged copies of these partitions. Never blocks. */
+    /**
+     * Deletes, in the background, corrupt logs that {@link #setAsideDamaged} has kept. Never
+     * blocks.
+     *
+     * @param replaced selects the partitions whose corrupt copy is no longer needed
+     */
     void releaseDamaged(Predicate<TopicIdPartition> replaced);
 
     /**
@@ -153,13 +174,16 @@ public interface LogStore extends AutoCloseable {
     /** The current state of each data directory, in the configured order. */
     List<DirectoryReport> directories();
 
-    /** How many idempotent producers the logs track, in the directory that has the most. */
+    /**
+     * Returns the number of idempotent producers that the logs track, with its limit. The limit
+     * applies to each data directory, so this reports the fullest one.
+     */
     Usage producerUsage();
 
     /** Sets the space that appends must leave free on each directory's file system. Any thread. */
     void keepFree(DiskReserve reserve);
 
-    /** Syncs, writes the clean-shutdown marker and unlocks. */
+    /** Syncs all logs, writes the clean-shutdown marker, and unlocks the data directories. */
     @Override
     void close();
 }

@@ -343,10 +343,10 @@ final class LogSyncer {
     }
 
     /**
-     * Returns the base offsets of the batches that producers could still retry as of a segment's
-     * start, or empty if there is no snapshot.
+     * Returns the base offsets of the batches that the producer state keeps for duplicate
+     * detection, as of a segment's start. Empty if there is no snapshot at that offset.
      */
-    Optional<Set<Long>> rememberedAt(long segmentBaseOffset) throws IOException {
+    Optional<Set<Long>> retryableBatchesAt(long segmentBaseOffset) throws IOException {
         return snapshots
                 .read(segmentBaseOffset)
                 .map(snapshot -> ProducerTable.from(snapshot).rememberedBatches());

@@ -12,38 +12,42 @@ import java.util.Optional;
 public interface LogTiering {
 
     /**
-     * The producers and open transactions after the batches that end at or before an offset. Empty
-     * if the offset is outside the log's segments.
+     * Returns the producer state, including open transactions, after the batches that end at or
+     * before an offset. Empty if the offset is outside the log's segments.
      *
      * @param offset at most the high watermark
      */
     Optional<ProducerSnapshot> producersAt(long offset);
 
     /**
-     * As {@link PartitionLog#beginAt} at the snapshot's offset, and restores the snapshot's
-     * producers. The caller holds the partition's lock.
+     * Restarts an empty log at the snapshot's offset, as {@link PartitionLog#beginAt} does, and
+     * restores the snapshot's producer state. The caller holds the partition's lock.
      */
     void beginAt(ProducerSnapshot producers);
 
     /**
-     * Stops treating appends as duplicates of the batches before an offset, because those were sent
-     * to another topic. This lasts until the log is truncated or restarted, so each new leader
-     * calls it.
+     * Excludes the batches before an offset from duplicate detection, because they were inherited
+     * from another topic, to which their producers had sent them. The setting is lost when the log
+     * is truncated or restarted, so each new leader calls this.
      */
     void inheritBefore(long offset);
 
-    /** Whether a compaction pass has covered offsets that the log still has. Never blocks. */
+    /** Whether any offset that the log still has was covered by a compaction pass. Never blocks. */
     boolean hasCompactedRecords();
 
     /** Where the last compaction pass ended. Never blocks. */
     long compactedEndOffset();
 
-    /** The segments, oldest first, as total retention sees them. */
+    /**
+     * Describes the segments, oldest first, with their records' timestamps. This is the input for
+     * the topic's total retention, which covers local and remote data.
+     */
     List<SegmentFacts> segments();
 
     /**
-     * The segments as local retention sees them: none is newer than its file's modification time. A
-     * timestamp in the future must not keep an uploaded segment on disk.
+     * Describes the segments for local retention: as {@link #segments}, but each timestamp is
+     * capped at the file's modification time. Otherwise a timestamp in the future would keep an
+     * uploaded segment on disk.
      */
     List<SegmentFacts> segmentsByArrival();
 }

@@ -32,11 +32,11 @@ record LogTruncation(
     ProducerTable cutAt(LogTail point) throws IOException {
         long end = point.endOffset();
         SegmentList segments = contents.segments();
-        int kept = segments.floorIndex(end);
-        if (point.positionBytes() > 0 || kept == 0) {
-            kept++;
+        int keptCount = segments.floorIndex(end);
+        if (point.positionBytes() > 0 || keptCount == 0) {
+            keptCount++;
         }
-        SegmentList remaining = segments.first(kept);
+        SegmentList remaining = segments.first(keptCount);
         Invariant.check(
                 point.positionBytes() == 0
                         || (point.segmentBaseOffset() == remaining.last().baseOffset()
@@ -48,7 +48,9 @@ record LogTruncation(
                 new LogRecovery(services.openFiles(), directory, services.clock().epochMillis());
         syncer.prepareTruncation(end);
         Segment replayStart = replayer.replayFrom(remaining);
-        // The log start may be inside a placeholder that is removed whole. No record reappears.
+        // The log start offset may be inside a placeholder (an empty batch left by compaction) that
+        // is removed whole, and then has to move back. No deleted record reappears, because a
+        // placeholder has none.
         contents.logStartOffset(Math.min(contents.logStartOffset(), end));
         syncer.lowerTo(
                 replayStart,
@@ -58,7 +60,7 @@ record LogTruncation(
         contents.compactedTo(Math.min(contents.compactedTo(), end));
         checkpointing.write();
         contents.onTruncationStart();
-        truncateFiles(segments, kept, point);
+        truncateFiles(segments, keptCount, point);
         syncer.syncTruncation(remaining.last());
         contents.segments(remaining);
         contents.onTruncationEnd();
@@ -69,13 +71,14 @@ record LogTruncation(
         return replayed.producers();
     }
 
-    private void truncateFiles(SegmentList segments, int kept, LogTail point) throws IOException {
-        for (int i = segments.all().size() - 1; i >= kept; i--) {
+    private void truncateFiles(SegmentList segments, int keptCount, LogTail point)
+            throws IOException {
+        for (int i = segments.all().size() - 1; i >= keptCount; i--) {
             Segment removed = segments.all().get(i);
             removed.file().discard();
             services.openFiles().files().delete(removed.path());
         }
-        Segment last = segments.all().get(kept - 1);
+        Segment last = segments.all().get(keptCount - 1);
         last.unseal();
         if (point.segmentBaseOffset() == last.baseOffset()) {
             last.truncate(point.positionBytes());

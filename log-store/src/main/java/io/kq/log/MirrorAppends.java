@@ -25,7 +25,10 @@ record MirrorAppends(LogWriter writer, LogContents contents, LogConfig config) {
         }
     }
 
-    /** Appends the first of the source's batches, and those that fit in the same write. */
+    /**
+     * Appends batches that were copied from the source cluster and already have their offsets: the
+     * first one, and those that fit in the same write. Returns an outcome for each appended batch.
+     */
     List<AppendOutcome> copy(List<BatchBytes> batches, int leaderEpoch, long nowMillis) {
         if (config.mirror()
                 .filter(topic -> topic.state() == MirroredTopic.State.MIRRORING)
@@ -44,11 +47,13 @@ record MirrorAppends(LogWriter writer, LogContents contents, LogConfig config) {
     }
 
     /**
-     * The outcome of a marker that must not be written; empty if it may be. A coordinator's marker
-     * succeeds: its producer's batches were rejected, and it would retry forever.
+     * Decides whether a transaction marker must be skipped because the topic is a read-only mirror.
+     * A marker from a transaction coordinator is reported as successful without being written: its
+     * producer's batches were rejected, and the coordinator would retry an error forever.
      *
-     * @throws RejectedException INVALID_TXN_STATE for any other: the source ends its own
-     *     transactions
+     * @return the outcome to report for a skipped marker, or empty if the marker may be written
+     * @throws RejectedException INVALID_TXN_STATE for a marker of any other origin, unless the
+     *     topic is failing over, because the source cluster ends its own transactions
      */
     Optional<AppendOutcome> skipMarker(AppendOrigin origin) {
         MirroredTopic topic = config.mirror().orElse(null);

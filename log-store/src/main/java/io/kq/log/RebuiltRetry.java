@@ -27,7 +27,11 @@ final class RebuiltRetry {
 
     private RebuiltRetry() {}
 
-    /** Where the records of a rejected batch are stored; empty unless it is such a retry. */
+    /**
+     * Checks whether a batch that the sequence check has rejected has the same records as the
+     * stored batch with those sequences. Returns the stored batch's offsets as a duplicate if so,
+     * or else empty.
+     */
     static Optional<AppendOutcome> find(
             PartitionLog log, BatchBytes batch, RejectedException rejection) {
         String original = rejection.metadata().get(ProducerTable.SAME_SEQUENCES_AT);

@@ -32,8 +32,8 @@ final class RecordChecks {
     private RecordChecks() {}
 
     /**
-     * Whether the topic limits the size of this batch's records. As in Kafka, only if it is
-     * compressed.
+     * Whether the topic's limit on record size applies to this batch. As in Kafka, it applies only
+     * to compressed batches.
      */
     static boolean limitsSize(RecordBatchHeader header, LogConfig config) {
         return config.recordBytesMax() < UNLIMITED_BYTES

@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 final class ReplicaTiering implements LogTiering {
 
-    /** A snapshot with this many producers fits into one message between nodes. */
+    /** The most producers that a snapshot keeps, so that it fits into one message between nodes. */
     private static final int PRODUCERS_MAX = 20_000;
 
     private final LogContents contents;
@@ -68,7 +68,7 @@ final class ReplicaTiering implements LogTiering {
         Optional<ProducerTable> table =
                 atEnd.isPresent()
                         ? atEnd.map(ProducerTable::from)
-                        : reads.looking(damages -> replay(offset));
+                        : reads.looking(damageHandler -> replay(offset));
         return table.map(
                 found -> {
                     found.onSegmentStart(offset);

@@ -19,9 +19,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link TransactionLog} of a {@link ReplicaLog}. It routes each leader append by its origin (a
- * producer, a mirror or a transaction marker), and adds the aborted transactions to {@code
- * read_committed} reads. The interface specifies the threading.
+ * Implements {@link TransactionLog} for one {@link ReplicaLog}; that interface documents the
+ * methods and their threading. This class passes each append on the leader to the code for its
+ * origin: a producer, a mirror that copies another cluster, or the sender of a transaction marker.
+ * It also attaches the list of aborted transactions to {@code read_committed} reads.
  */
 record ReplicaTransactions(
         ReplicaLog log,
@@ -31,6 +32,7 @@ record ReplicaTransactions(
         GuardedReads reads)
         implements TransactionLog {
 
+    /** Whether the coordinator must first confirm that the partition is in the transaction. */
     @Override
     public boolean needsEnlisting(RecordBatchHeader header) {
         return writer.producers().find(table -> table.needsEnlisting(header));
@@ -44,12 +46,16 @@ record ReplicaTransactions(
     @Override
     public List<AppendOutcome> append(
             List<BatchBytes> batches, AppendOrigin origin, int leaderEpoch, long nowMillis) {
+        // All three are batches from a producer. Enlisted: its coordinator has confirmed that
+        // this partition is in its transaction. Continuing: its sequences may have started in
+        // another log.
         if (origin instanceof AppendOrigin.Producer
                 || origin instanceof AppendOrigin.Enlisted
                 || origin instanceof AppendOrigin.Continuing) {
             try {
                 return writer.appendRun(batches, origin, leaderEpoch, log.config(), nowMillis);
             } catch (RejectedException e) {
+                // The batch may be a retry that the client encoded differently, and so a duplicate.
                 return List.of(RebuiltRetry.find(log, batches.get(0), e).orElseThrow(() -> e));
             }
         }
@@ -57,6 +63,7 @@ record ReplicaTransactions(
         if (origin instanceof AppendOrigin.Mirror) {
             return mirror.copy(batches, leaderEpoch, nowMillis);
         }
+        // Every other origin appends a transaction marker.
         Optional<AppendOutcome> skipped = mirror.skipMarker(origin);
         if (skipped.isPresent()) {
             return List.of(skipped.get());
@@ -80,8 +87,9 @@ record ReplicaTransactions(
         if (!writer.producers().hasTransactions()) {
             return log.read(fromOffset, upperBound, maxBytes);
         }
+        // GuardedReads turns I/O failures into errors for the client.
         return reads.looking(
-                damages -> {
+                damageHandler -> {
                     LogSlice slice = null;
                     while (slice == null) {
                         slice = tryRead(fromOffset, upperBound, maxBytes);
@@ -101,23 +109,24 @@ record ReplicaTransactions(
         long compactedTo = contents.compactedTo();
         SegmentList segments = contents.segments();
         LogSlice slice = log.read(fromOffset, upperBound, maxBytes);
-        boolean returned = false;
+        boolean segmentsUnchanged = false;
         try {
-            // Compaction has removed every aborted record below that offset.
+            // Compaction has removed every aborted record below compactedTo.
             long from = Math.max(slice.baseOffset(), compactedTo);
             List<AbortedTransaction> found = aborted.find(segments, from, slice.nextOffset());
-            returned = segments.equals(contents.segments());
-            if (!returned) {
+            segmentsUnchanged = segments.equals(contents.segments());
+            if (!segmentsUnchanged) {
                 return null;
             }
             return found.isEmpty() ? slice : new CommittedSlice(slice, found);
         } finally {
-            if (!returned) {
+            if (!segmentsUnchanged) {
                 slice.close();
             }
         }
     }
 
+    /** Whether {@link #readCommitted} from this offset is unlikely to wait for the disk. */
     @Override
     public boolean isHot(long fromOffset) {
         return log.isHot(fromOffset)
@@ -132,6 +141,7 @@ record ReplicaTransactions(
                 : Map.of();
     }
 
+    /** Moves {@code endOffset} back past the transaction markers that directly precede it. */
     @Override
     public long withoutLastMarkers(long endOffset) {
         LogProducers producers = writer.producers();

@@ -59,7 +59,7 @@ final class SegmentChoice {
         }
         long start = contents.logStartOffset();
         return reads.looking(
-                damages -> {
+                damageHandler -> {
                     try {
                         return policy.countToDelete(facts, start, upperBound, nowMillis);
                     } catch (UncheckedIOException e) {
@@ -85,7 +85,8 @@ final class SegmentChoice {
                             segments.all().get(i).sizeBytes(),
                             () ->
                                     reads.looking(
-                                            damages -> readTimestamp(segments, at, byArrival))));
+                                            damageHandler ->
+                                                    readTimestamp(segments, at, byArrival))));
         }
         return facts;
     }
@@ -130,7 +131,7 @@ final class SegmentChoice {
         }
         long compactedTo = contents.compactedTo();
         return reads.looking(
-                damages -> {
+                damageHandler -> {
                     try {
                         return policy.dirtyRange(sealed, compactedTo, upperBound, nowMillis);
                     } catch (UncheckedIOException e) {

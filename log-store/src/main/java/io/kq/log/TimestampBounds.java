@@ -27,7 +27,11 @@ public record TimestampBounds(long beforeMillisMax, long afterMillisMax) {
                 || (timestampMillis >= earliest(nowMillis) && timestampMillis <= latest(nowMillis));
     }
 
-    /** The error for a timestamp that is not allowed; {@code subject} is what has it. */
+    /**
+     * Returns the error for a timestamp that is not allowed.
+     *
+     * @param subject the record or batch that has the timestamp, as the message names it
+     */
     RejectedException violated(String subject, long timestampMillis, long nowMillis) {
         String bound =
                 timestampMillis > latest(nowMillis)

@@ -13,10 +13,18 @@ import java.util.Map;
  * for {@link #append}. All other methods may be called on any thread.
  */
 public interface TransactionLog {
-    /** Whether a transactional batch can be appended only as {@link AppendOrigin.Enlisted}. */
+    /**
+     * Whether the leader must ask the transaction coordinator to confirm that this partition is in
+     * the producer's transaction before it appends this batch, like Kafka's partition verification.
+     * The batch is then appended with the origin {@link AppendOrigin.Enlisted}.
+     */
     boolean needsEnlisting(RecordBatchHeader header);
 
-    /** Whether the producer's confirmation {@linkplain AppendOrigin.Enlisted may be stale}. */
+    /**
+     * Whether the log knows enough of this producer's markers to detect a stale confirmation: one
+     * that a deposed coordinator gave for a transaction that has already ended. See {@link
+     * AppendOrigin.Enlisted}.
+     */
     boolean detectsStaleConfirmation(long producerId);
 
     /**
@@ -44,12 +52,19 @@ public interface TransactionLog {
      */
     LogSlice readCommitted(long fromOffset, long upperBound, int maxBytes);
 
-    /** As {@link PartitionLog#isHot}, for {@link #readCommitted}. Never blocks. */
+    /**
+     * Whether {@link #readCommitted} from this offset is unlikely to wait for the disk, so that an
+     * event loop may call it. Never blocks.
+     */
     boolean isHot(long fromOffset);
 
-    /** The first offset of each transaction without a marker, by producer id. */
+    /** Returns the first offset of each open transaction, by producer id. */
     Map<Long, Long> openTransactions();
 
-    /** Where the records below {@code endOffset} end, if the log's newest markers follow them. */
+    /**
+     * Moves {@code endOffset} back past the transaction markers that directly precede it, and so
+     * returns the offset after the last data record. Only the log's newest markers are known; if
+     * none of them precedes {@code endOffset}, it is returned unchanged.
+     */
     long withoutLastMarkers(long endOffset);
 }
