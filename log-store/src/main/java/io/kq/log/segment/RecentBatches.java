@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A dense index of the active segment's newest batches. It lets readers near the log end locate
- * batches without the sparse index or the file. It is a ring buffer that starts empty and grows to
- * its limit, because most partitions of a node are idle. Thread-safe; each call holds the monitor
- * for well under a microsecond.
+ * batches without the sparse index or the file. It is a ring buffer that starts empty and grows on
+ * demand, because most partitions of a node are idle. Thread-safe; each call holds the monitor for
+ * well under a microsecond.
  */
 final class RecentBatches {
 

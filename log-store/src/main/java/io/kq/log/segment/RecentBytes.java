@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecentBytes {
 
     /** A reader that is further behind the log end does not use the cache. */
-    private static final long NEAR_BYTES = 2L * TailMemory.PIECE_BYTES;
+    private static final long NEAR_BYTES = 2L * TailMemory.BUFFER_BYTES;
 
     private final TailMemory memory;
 
@@ -52,7 +52,7 @@ public final class RecentBytes {
             return;
         }
         memory.end(previous);
-        boolean fits = batch.header().sizeBytes() <= TailMemory.PIECE_BYTES;
+        boolean fits = batch.header().sizeBytes() <= TailMemory.BUFFER_BYTES;
         TailBuffer next = fits ? memory.begin(tail) : null;
         if (next != null && !next.add(tail, batch)) {
             next = null; // The pool has already evicted the buffer.
@@ -74,11 +74,11 @@ public final class RecentBytes {
         }
         hasReaders = true;
         TailBuffer last = newest;
-        if (last != null && last.holdFor(segmentBaseOffset, range)) {
+        if (last != null && last.retainIfContains(segmentBaseOffset, range)) {
             return last;
         }
         TailBuffer older = previous;
-        return older != null && older.holdFor(segmentBaseOffset, range) ? older : null;
+        return older != null && older.retainIfContains(segmentBaseOffset, range) ? older : null;
     }
 
     /**

@@ -11,7 +11,10 @@ import java.time.Duration;
  */
 public record RollPolicy(long segmentBytes, Duration segmentAge) {
 
-    /** In a log with this many segments, timestamps roll only a segment that is not small. */
+    /**
+     * Once a log has this many segments, record timestamps roll the active segment only if it has
+     * at least {@link #SMALL_SEGMENT_BYTES}.
+     */
     public static final int MANY_SEGMENTS = 100;
 
     private static final long SMALL_SEGMENT_BYTES = 1 << 20;

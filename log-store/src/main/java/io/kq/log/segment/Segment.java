@@ -45,7 +45,7 @@ public final class Segment {
     /** The max timestamp of the first batch, or {@link #UNKNOWN} until it is read. */
     private volatile long firstTimestampMillis = UNKNOWN;
 
-    /** Null once sealed. */
+    /** An in-memory index of the newest batches. Null once the segment is sealed. */
     private volatile @Nullable RecentBatches recent = new RecentBatches();
 
     private Segment(SegmentName name, SegmentFile file, long sizeBytes, long startedMillis) {
@@ -75,7 +75,10 @@ public final class Segment {
         return name.baseOffset();
     }
 
-    /** The generation in the file's name. It is 0 until compaction rewrites the segment. */
+    /**
+     * How often compaction has rewritten this offset range, as recorded in the file's name. It is 0
+     * for a segment that appends created.
+     */
     public int generation() {
         return name.generation();
     }
@@ -90,8 +93,8 @@ public final class Segment {
     }
 
     /**
-     * Largest timestamp of its first batch; negative if there is none. Blocking once, if an earlier
-     * process wrote that batch.
+     * Returns the largest timestamp of the first batch, or a negative value if there is none. If an
+     * earlier process wrote that batch, the first call blocks to read it.
      */
     public long firstTimestampMillis() {
         if (sizeBytes == 0) {
@@ -232,7 +235,10 @@ public final class Segment {
         return batches == null ? null : batches.find(fromOffset, upperBound, maxBytes);
     }
 
-    /** Returns the append mark of the batch at {@code offset} if it is a recent one, or else -1. */
+    /**
+     * Returns the append mark (see {@link #append}) of the batch at {@code offset} if it is one of
+     * the most recent appends, or else -1.
+     */
     long recentMarkAt(long offset) {
         RecentBatches batches = recent;
         return batches == null ? -1 : batches.markAt(offset);

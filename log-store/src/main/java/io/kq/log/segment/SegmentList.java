@@ -28,7 +28,10 @@ public record SegmentList(List<Segment> all) {
         return all.get(all.size() - 1);
     }
 
-    /** Index of the segment that {@code offset} belongs to, -1 if it is below the first. */
+    /**
+     * Returns the index of the last segment whose base offset is at most {@code offset}, or -1 if
+     * there is none.
+     */
     public int floorIndex(long offset) {
         int low = 0;
         int high = all.size() - 1;
@@ -44,8 +47,8 @@ public record SegmentList(List<Segment> all) {
     }
 
     /**
-     * The total size of the segments, from the one that contains offset {@code from} to the last
-     * that starts below {@code to}.
+     * Returns the total size of a range of whole segments: from the one that contains offset {@code
+     * from} to the last one whose base offset is below {@code to}.
      */
     public long bytesBetween(long from, long to) {
         long bytes = 0;
@@ -98,9 +101,13 @@ public record SegmentList(List<Segment> all) {
     }
 
     /**
-     * Returns the append mark of the batch at {@code offset} if it is one of the active segment's
-     * recent batches, or else -1. The sparse index has marks too, but in a quiet partition its last
-     * entry is much older than the newest batch.
+     * Returns the <em>append mark</em> of the batch at {@code offset}: the total bytes that had
+     * been appended to the data directory before it. The log compares that with the current total
+     * to guess whether the batch is still in the page cache.
+     *
+     * <p>Only the newest batches of the active segment are tracked here, and the result is -1 for
+     * any other. The sparse index also stores append marks, but in a partition with little traffic
+     * its last entry is much older than the newest batch.
      */
     public long recentMarkAt(long offset) {
         return isEmpty() ? -1 : last().recentMarkAt(offset);

@@ -52,9 +52,10 @@ public final class TailBuffer {
     }
 
     /**
-     * Copies a batch that is about to be written. No reader asks for it until it is. If the write
-     * fails, the next batch takes the same position, here as in the file. Returns false if the
-     * batch does not continue this buffer or does not fit, or if the buffer has been freed.
+     * Copies a batch that is about to be written. No reader asks for the batch before the write has
+     * succeeded. If the write fails, the next batch takes the same position, here as in the file.
+     * Returns false if the batch does not continue this buffer or does not fit, or if the buffer
+     * has been freed.
      */
     boolean add(LogTail tail, StampedBatch batch) {
         long end = tail.positionBytes() - start.positionBytes();
@@ -76,8 +77,11 @@ public final class TailBuffer {
         return true;
     }
 
-    /** Takes a reference for a reader if the buffer contains the whole range. */
-    boolean holdFor(long segmentBaseOffset, BatchRange range) {
+    /**
+     * Takes a reference for a reader if the buffer contains the whole range. Returns whether it
+     * did.
+     */
+    boolean retainIfContains(long segmentBaseOffset, BatchRange range) {
         boolean contained =
                 segmentBaseOffset == start.segmentBaseOffset()
                         && range.position() >= start.positionBytes()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TailMemory {
 
-    static final int PIECE_BYTES = 1 << 20;
+    static final int BUFFER_BYTES = 1 << 20;
 
     private int buffersMax;
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
@@ -21,7 +21,7 @@ public final class TailMemory {
 
     /** Creates a pool, without allocating yet. */
     public TailMemory(long bytesMax) {
-        this.buffersMax = (int) Math.min(Integer.MAX_VALUE, bytesMax / PIECE_BYTES);
+        this.buffersMax = (int) Math.min(Integer.MAX_VALUE, bytesMax / BUFFER_BYTES);
     }
 
     /**
@@ -38,14 +38,14 @@ public final class TailMemory {
         if (bytes == null) {
             return null;
         }
-        TailBuffer piece = new TailBuffer(this, bytes, tail);
-        inUse.add(piece);
-        return piece;
+        TailBuffer buffer = new TailBuffer(this, bytes, tail);
+        inUse.add(buffer);
+        return buffer;
     }
 
     private void allocateBuffer() {
         try {
-            free.add(ByteBuffer.allocateDirect(PIECE_BYTES));
+            free.add(ByteBuffer.allocateDirect(BUFFER_BYTES));
             allocatedCount++;
         } catch (OutOfMemoryError e) {
             buffersMax = allocatedCount; // The JVM's direct memory limit is reached.
@@ -53,9 +53,9 @@ public final class TailMemory {
     }
 
     /** Drops the pool's reference to a buffer that its log no longer needs. Readers keep theirs. */
-    synchronized void end(@Nullable TailBuffer piece) {
-        if (piece != null && inUse.remove(piece)) {
-            piece.release();
+    synchronized void end(@Nullable TailBuffer buffer) {
+        if (buffer != null && inUse.remove(buffer)) {
+            buffer.release();
         }
     }
 
