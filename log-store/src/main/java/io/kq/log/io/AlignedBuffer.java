@@ -22,7 +22,7 @@ public final class AlignedBuffer {
 
     private static final int HUGE_PAGE_BYTES = 2 << 20;
 
-    /** This many buffers fill four huge pages. */
+    /** The most buffers that are allocated together: as many as fit into four huge pages. */
     public static final int TOGETHER_MAX = 4 * HUGE_PAGE_BYTES / SIZE_BYTES;
 
     private final ByteBuffer blocks;
@@ -32,9 +32,10 @@ public final class AlignedBuffer {
     }
 
     /**
-     * Allocates adjacent buffers in memory that the kernel can back with huge pages. A disk request
-     * lists each physically contiguous range separately, and a virtual disk filled 4 KiB pages at a
-     * third of the rate. One buffer alone is too small for a huge page.
+     * Allocates adjacent buffers in memory that the kernel can back with huge pages. That speeds up
+     * direct reads, because a disk request lists each physically contiguous range separately: on a
+     * virtual disk, reads into 4 KiB pages reached only a third of the throughput. One buffer alone
+     * is too small for a huge page.
      *
      * @param count 1 to {@link #TOGETHER_MAX}
      * @throws OutOfMemoryError at the JVM's direct memory limit

@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads cold data with direct I/O where that is supported and worthwhile. Filling the page cache
- * costs more CPU than the rest of a read, and evicts data that other readers need. Data that is
- * read a second time is worth caching, so it goes through the page cache (ADR 19). Thread-safe;
- * reads block.
+ * Reads data that is not in the page cache with direct I/O where that is supported and worthwhile.
+ * Filling the page cache costs more CPU than the rest of a read, and evicts data that other readers
+ * need. Data that is read a second time is worth caching, so it goes through the page cache (ADR
+ * 19). Thread-safe; reads block.
  */
 public final class DirectReads {
 
@@ -128,7 +128,10 @@ public final class DirectReads {
         return blockBytes;
     }
 
-    /** Disables direct I/O. This hides no disk fault, because the buffered read will report it. */
+    /**
+     * Disables direct I/O, and always returns false. This hides no disk fault, because the buffered
+     * read will report it.
+     */
     private boolean disableDirectIo(SegmentFile file, String cause) {
         unavailable = true;
         LOG.info(

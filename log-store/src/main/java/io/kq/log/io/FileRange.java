@@ -3,8 +3,9 @@ package io.kq.log.io;
 import java.nio.channels.FileChannel;
 
 /**
- * Bytes of an open file, for a socket to send with sendfile.
+ * A range of an open file, for a socket to send with sendfile.
  *
- * @param channel borrowed: only to be read at explicit positions, and never closed
+ * @param channel is shared with the log, so the user must read it only at explicit positions and
+ *     must not close it
  */
 public record FileRange(FileChannel channel, long position, int sizeBytes) {}

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** Asks the kernel whether a range of a file is in the page cache. Thread-safe. */
 final class PageCache {
 
-    /** Without it, a mapping would last until it is garbage-collected. */
+    /**
+     * Unmaps a buffer at once, or is null if the JVM does not allow that. Without it, a mapping
+     * would last until it is garbage-collected.
+     */
     private static final @Nullable Unmapper UNMAPPER = Unmapper.find();
 
     private PageCache() {}

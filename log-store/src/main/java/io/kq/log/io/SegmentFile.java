@@ -108,7 +108,10 @@ public final class SegmentFile {
         directReadsEnd = Math.max(directReadsEnd, endPosition);
     }
 
-    /** Whether direct reads, which cache nothing, have already passed this position. */
+    /**
+     * Whether an earlier direct read, which caches nothing, has already passed this position, so
+     * that the data is probably being read for the second time.
+     */
     boolean isReadAgain(long position) {
         return position < directReadsEnd;
     }

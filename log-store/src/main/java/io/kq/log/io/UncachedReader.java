@@ -6,9 +6,9 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 
 /**
- * Reads files for the scrubber with direct I/O, so that it sees the bytes on disk even if they are
- * cached, and does not disturb the page cache. Without direct I/O it reads through the cache. It
- * keeps no file open. Not thread-safe; reads block.
+ * Reads files for the scrubber (the background check for corruption) with direct I/O, so that it
+ * sees the bytes on disk even if they are cached, and does not disturb the page cache. Without
+ * direct I/O it reads through the cache. It keeps no file open. Not thread-safe; reads block.
  */
 public final class UncachedReader {
 
@@ -23,7 +23,11 @@ public final class UncachedReader {
     private long chunkPosition = -1;
     private long bytesRead;
 
-    /** {@code direct}: whether to try direct I/O. */
+    /**
+     * Creates a reader.
+     *
+     * @param direct whether to try direct I/O before reading through the page cache
+     */
     public UncachedReader(boolean direct) {
         this.direct = direct;
     }
@@ -34,9 +38,9 @@ public final class UncachedReader {
     }
 
     /**
-     * The bytes that the file has now, valid until the next call. A read throws {@link
-     * NoSuchFileException} if the file is gone, and {@link StorageFaultException} if it opens but
-     * cannot be read.
+     * Returns a reader of the file's current bytes, which is valid until this method is called
+     * again. A read throws {@link NoSuchFileException} if the file is gone, and {@link
+     * StorageFaultException} if it opens but cannot be read.
      */
     public LogBytes bytesOf(SegmentFile file) {
         chunkPosition = -1;
