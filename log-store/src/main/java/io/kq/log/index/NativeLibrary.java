@@ -26,7 +26,10 @@ final class NativeLibrary {
 
     private static final String DIRECTORY_PREFIX = "kq-rocksdb";
 
-    /** A younger copy may belong to a process that is about to load it. */
+    /**
+     * The age from which an extracted copy is deleted. A younger copy may belong to a process that
+     * is about to load it.
+     */
     private static final Duration STALE_AFTER = Duration.ofMinutes(10);
 
     /** Static, because a native library is loaded once per process. */

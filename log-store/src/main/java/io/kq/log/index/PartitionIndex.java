@@ -61,7 +61,10 @@ public final class PartitionIndex {
     /** Compacted segments whose rows still refer to the files that they replaced. */
     private final Set<ReplacedRange> outdated = ConcurrentHashMap.newKeySet();
 
-    /** The store's generation when the rows were validated, or -1 before that. */
+    /**
+     * The store's generation (the number of times that RocksDB was reopened) when the rows were
+     * validated, or -1 before that.
+     */
     private volatile int validatedGeneration = -1;
 
     /**
@@ -87,7 +90,7 @@ public final class PartitionIndex {
      * Indexes an appended batch. Runs under the append lock, before the new log end is published.
      *
      * @param before the end of the log before this batch
-     * @param generation the generation of the batch's segment
+     * @param generation how often compaction has rewritten the batch's segment
      * @param mark the append mark: the total bytes appended to the data directory before this batch
      * @return whether there is something new for {@link #drain} to write
      */
@@ -176,7 +179,8 @@ public final class PartitionIndex {
     }
 
     /**
-     * Returns a lower bound on the append mark of the batch at {@code offset}, or -1 if unknown.
+     * Returns a lower bound on the append mark (see {@link #appended}) of the batch at {@code
+     * offset}, or -1 if unknown.
      */
     public long markAt(long offset) {
         return tail.markAt(offset);
@@ -259,8 +263,8 @@ public final class PartitionIndex {
     }
 
     /**
-     * Rebuilds missing and stale rows, and returns how far the rows reach. It fills the gap twice,
-     * because reindexing a segment can discard all rows.
+     * Rebuilds missing and stale rows, and returns how far the rows reach. It rebuilds missing rows
+     * a second time at the end, because reindexing a segment can discard all rows.
      */
     private IndexedUpTo repairRows() throws IOException {
         IndexedUpTo from = fillGap(validateRows());
@@ -491,8 +495,8 @@ public final class PartitionIndex {
         GapFill fill = new GapFill(store, id, from);
         SparseEntry hint = store.floor(id, from.offset()).filter(log::holds).orElse(null);
         log.forEachBatch(hint, from.offset(), gapEnd, fill);
-        IndexedUpTo repairRows = fill.finish();
-        upTo = repairRows;
-        return repairRows;
+        IndexedUpTo filled = fill.finish();
+        upTo = filled;
+        return filled;
     }
 }

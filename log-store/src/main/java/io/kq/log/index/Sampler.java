@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the batches that get an index entry: the first one seen, the first of each segment, and
- * the next after every 64 KiB. A denser index would cost RocksDB much, and save a read only three
- * microseconds. Not thread-safe.
+ * the next after every 64 KiB. A denser index would add much load on RocksDB, and make a read only
+ * three microseconds faster. Not thread-safe.
  */
 final class Sampler {
 

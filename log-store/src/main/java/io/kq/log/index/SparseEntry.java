@@ -7,7 +7,8 @@ package io.kq.log.index;
  *
  * @param baseOffset the batch's base offset
  * @param segmentBaseOffset the base offset of its segment
- * @param generation the generation of that segment's file; the position is invalid in any other
+ * @param generation how often compaction had rewritten that segment; the position is invalid once
+ *     it is rewritten again
  * @param position the batch's position in that file
  * @param crc the CRC in its header
  * @param leaderEpoch the leader epoch in its header
