@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A view of a slice without some of its batches: either {@linkplain #of those of aborted
- * transactions} or {@linkplain #withGaps those without records}.
+ * transactions} or {@linkplain #withGaps those without records}. Where a consumer must still see
+ * their offsets, the view has a <em>placeholder</em>: an empty batch that covers them.
  */
 public final class FilteredSlice implements LogSlice {
     private final LogSlice source;
 
-    /** By position in this view. */
+    /** The parts of this view, keyed by their position in it. */
     private final NavigableMap<Integer, Part> parts = new TreeMap<>();
 
     private final List<AbortedTransaction> aborted;
@@ -32,9 +33,10 @@ public final class FilteredSlice implements LogSlice {
     private int sourceEnd = -1;
 
     /**
-     * Bytes that reach up to the next part.
+     * A range of this view, which extends to the start of the next part.
      *
-     * @param placeholder null: they are those of the source from {@code sourcePosition} on
+     * @param placeholder the part's bytes, or null if they are those of the source from {@code
+     *     sourcePosition} on
      */
     private record Part(int sourcePosition, @Nullable ByteBuffer placeholder) {}
 
@@ -45,9 +47,10 @@ public final class FilteredSlice implements LogSlice {
     }
 
     /**
-     * The slice with an empty batch for each batch of its {@linkplain LogSlice#abortedTransactions
-     * aborted transactions}, so that its consumer needs no list of them. Takes it over, and closes
-     * it on failure. Blocking if it is not hot.
+     * Returns a view in which each batch of the slice's {@linkplain LogSlice#abortedTransactions
+     * aborted transactions} is replaced by a placeholder, so that the consumer needs no list of
+     * them. It takes ownership of {@code source}, and closes it on failure. Blocks unless the
+     * source is {@linkplain LogSlice#isHot in the page cache}.
      */
     public static LogSlice of(LogSlice source) throws IOException {
         if (source.abortedTransactions().isEmpty()) {
@@ -70,14 +73,16 @@ public final class FilteredSlice implements LogSlice {
     }
 
     /**
-     * The slice with gaps in place of its batches without records, as Kafka's compaction leaves
-     * them. A gap keeps one placeholder if it reaches {@code endOffset}, so that a consumer's
-     * position gets there, or if it had a transaction marker, which a mirror must not miss.
+     * Returns a view that omits the batches without records, which leaves gaps in the offsets as
+     * Kafka's compaction does. A gap keeps one placeholder if it reaches {@code endOffset}, so that
+     * a consumer's position advances to there, or if it had a transaction marker, which a mirror
+     * must not miss.
      *
-     * <p>Takes the slice over, and closes it on failure. Blocking if it is not hot.
+     * <p>It takes ownership of {@code source}, and closes it on failure. Blocks unless the source
+     * is hot.
      *
-     * @param source hot or verified
-     * @return of size 0 if the slice has no record and ends before {@code endOffset}
+     * @param source must be {@linkplain LogSlice#isHot hot} or already verified
+     * @return an empty slice if the source has no record and ends before {@code endOffset}
      */
     public static LogSlice withGaps(LogSlice source, long endOffset) throws IOException {
         boolean built = false;
@@ -109,7 +114,10 @@ public final class FilteredSlice implements LogSlice {
         }
     }
 
-    /** Returns whether the source has any batch without records. */
+    /**
+     * Builds the parts for {@link #withGaps}. Returns whether the source has any batch without
+     * records.
+     */
     private boolean leaveGaps(boolean reachesEnd) throws IOException {
         ByteBuffer scratch = ByteBuffer.allocate(RecordBatchHeader.SIZE_BYTES);
         boolean found = false;
@@ -218,7 +226,7 @@ public final class FilteredSlice implements LogSlice {
         }
     }
 
-    /** A source that is not hot was checked before its headers were read. */
+    /** Does nothing, because a source that is not hot was verified before its headers were read. */
     @Override
     public void verify() {}
 

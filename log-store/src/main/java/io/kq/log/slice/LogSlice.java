@@ -50,9 +50,10 @@ public interface LogSlice extends AutoCloseable {
     void verify() throws IOException;
 
     /**
-     * As {@link #verify}, for a caller that can send from {@link #inFile}: no copy is kept of bytes
-     * that the check leaves in the page cache. A store can be set to leave the check of cached
-     * bytes to the client; {@link #verify} then still makes it.
+     * As {@link #verify}, for a caller that will use sendfile through {@link #inFile}: it keeps no
+     * copy of bytes that the check leaves in the page cache. A store can be configured so that this
+     * method skips bytes that are already cached, and leaves their CRC check to the client. {@link
+     * #verify} always checks them.
      */
     default void verifyInFile() throws IOException {
         verify();

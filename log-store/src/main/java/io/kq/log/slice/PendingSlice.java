@@ -1,7 +1,8 @@
 package io.kq.log.slice;
 
 /**
- * An empty slice that stands for records that are still being downloaded, and not for the log end.
+ * An empty slice for records that are still being downloaded from the object store. It tells the
+ * caller that the read is empty for that reason, and has not reached the log end.
  */
 public record PendingSlice(LogSlice slice) implements ForwardingSlice {
 

@@ -65,7 +65,10 @@ public final class SliceMemory {
         return tail;
     }
 
-    /** Reads a range that is probably not in the page cache. See {@link DirectReads#read}. */
+    /**
+     * Reads a range that is probably not in the page cache, with direct I/O where {@link
+     * DirectReads#read} finds that worthwhile.
+     */
     ByteBuffer read(
             SegmentFile file, LogFile open, AlignedBuffer memory, long position, int sizeBytes)
             throws IOException {
