@@ -16,12 +16,12 @@ import java.util.UUID;
  * The batch that the controller is building: the records decided so far, and the responses to send
  * once they are applied. Used only on the controller's event loop.
  *
- * <p>A response without records of its own, such as an error, waits as well, because it may depend
- * on uncommitted records of an earlier operation in the batch.
+ * <p>A response without records of its own, such as an error, also waits until the batch is
+ * applied, because it may depend on uncommitted records of an earlier operation in the batch.
  */
 final class Batch {
 
-    /** The size limit when operations share a batch: half of the largest Raft entry. */
+    /** The size limit when several operations share a batch: half of the largest Raft entry. */
     static final int BYTES_MAX = 1 << 20;
 
     /** The size limit for the first operation with records: nearly the largest Raft entry. */

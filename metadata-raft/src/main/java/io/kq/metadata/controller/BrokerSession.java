@@ -40,25 +40,25 @@ final class BrokerSession {
         return brokerEpoch;
     }
 
-    void heard(long nowNanos) {
+    void onContact(long nowNanos) {
         lastContactNanos = nowNanos;
         restartTimeout(nowNanos);
     }
 
     /**
-     * Restarts the session timeout. Unlike {@link #heard}, this is no contact, so it does not
-     * cancel the fencing of a broker whose port refuses connections.
+     * Restarts the session timeout. Unlike {@link #onContact}, this does not count as contact from
+     * the broker, so it does not cancel the fencing of a broker whose port refuses connections.
      */
     void restartTimeout(long nowNanos) {
         timeoutStartNanos = nowNanos;
     }
 
     void heartbeat(boolean shutdown, long nowNanos) {
-        heard(nowNanos);
+        onContact(nowNanos);
         wantsShutdown |= shutdown;
     }
 
-    boolean heardSince(long nanos) {
+    boolean hadContactSince(long nanos) {
         return lastContactNanos - nanos > 0;
     }
 

@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * records. Used only on the controller's event loop.
  *
  * <p>A broker is fenced when its session times out, or at once when its port refuses connections. A
- * broker that sends heartbeats but cannot be called is fenced too (see {@link ReachabilityKeeper}).
- * A pause of the controller must not count against the brokers, so a late tick restarts every
- * session timeout.
+ * broker that sends heartbeats but that other nodes cannot connect to is fenced too (see {@link
+ * ReachabilityKeeper}). A pause of the controller must not count against the brokers, so a late
+ * tick restarts every session timeout.
  */
 final class BrokerSessionTracker {
 
@@ -52,7 +52,7 @@ final class BrokerSessionTracker {
     private Takeover takeover = new Takeover(List.of(), FormerLeader.NONE.nodeId(), 0, 0);
 
     /**
-     * Creates a keeper without sessions.
+     * Creates a tracker without sessions.
      *
      * @param onTransition runs after a broker is fenced or unfenced, or its leaderships are moved
      *     for a controlled shutdown
@@ -77,7 +77,8 @@ final class BrokerSessionTracker {
     /**
      * Opens a session for every unfenced broker, since a new controller has had no heartbeats yet.
      * It also probes them, so that dead brokers are fenced without waiting for the timeout. The
-     * previous quorum leader's session is shortened by its known silence, but at most by half.
+     * previous quorum leader is known to have been silent for some time already, so that time is
+     * deducted from its session, up to half of the timeout.
      */
     void begin(FormerLeader former, long nowNanos) {
         lastTickNanos = nowNanos;
@@ -85,19 +86,20 @@ final class BrokerSessionTracker {
         List<BrokerImage> unfenced =
                 writePath.image().allBrokers().stream().filter(broker -> !broker.fenced()).toList();
         for (BrokerImage broker : unfenced) {
-            long heard = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
-            renewSession(broker.id(), broker.brokerEpoch(), heard);
+            long lastContactNanos = broker.id() == former.nodeId() ? nowNanos - silence : nowNanos;
+            renewSession(broker.id(), broker.brokerEpoch(), lastContactNanos);
         }
         reachability.ifPresent(keeper -> keeper.begin(unfenced, nowNanos));
         takeover = new Takeover(unfenced, former.nodeId(), sessionNanos / 2, nowNanos);
         for (int i = 0; i < Takeover.CONCURRENT_DIALS_MAX; i++) {
-            dialNextAwaited();
+            probeNextSilentBroker();
         }
     }
 
-    private void dialNextAwaited() {
+    private void probeNextSilentBroker() {
         if (!writePath.isOver()) {
-            takeover.nextToDial().ifPresent(broker -> probeAndFence(broker, this::dialNextAwaited));
+            takeover.nextToDial()
+                    .ifPresent(broker -> probeAndFence(broker, this::probeNextSilentBroker));
         }
     }
 
@@ -154,13 +156,13 @@ final class BrokerSessionTracker {
                 ports.loop(),
                 answer -> {
                     BrokerSession session = sessions.get(registered.id());
-                    boolean heard =
+                    boolean madeContact =
                             session != null
                                     && session.brokerEpoch() == registered.brokerEpoch()
-                                    && session.heardSince(sinceNanos);
+                                    && session.hadContactSince(sinceNanos);
                     if (writePath.isOver()) {
                         reply.completeExceptionally(Refusals.notController());
-                    } else if (answer == Answer.ANSWERED || heard) {
+                    } else if (answer == Answer.ANSWERED || madeContact) {
                         reply.completeExceptionally(inUse(registered));
                     } else {
                         fence(registered.id(), registered.brokerEpoch(), "replaced", () -> true);
@@ -218,8 +220,8 @@ final class BrokerSessionTracker {
             session = new BrokerSession(brokerId, brokerEpoch, writePath.image().index(), nowNanos);
             sessions.put(brokerId, session);
         }
-        session.heard(nowNanos);
-        takeover.heard(brokerId, nowNanos);
+        session.onContact(nowNanos);
+        takeover.onContact(brokerId, nowNanos);
         return session;
     }
 
@@ -262,8 +264,9 @@ final class BrokerSessionTracker {
 
     /**
      * Advances a controlled shutdown, and returns whether the broker may stop. Its leaderships move
-     * first, so that its partitions stay available (rule 30). It keeps those that no other replica
-     * can take until it stops. It also waits for a demoted broker to replace it in the ISRs.
+     * first, so that its partitions stay available (replication rule 30). It keeps the leaderships
+     * that no other replica can take until it stops. If a broker was demoted for a slow disk and
+     * has to replace this one in an ISR, the shutdown also waits for that.
      */
     private boolean mayShutDown(BrokerImage broker, BrokerSession session) {
         if (broker.fenced()) {
@@ -356,7 +359,7 @@ final class BrokerSessionTracker {
      */
     private void probeAndFence(
             BrokerImage broker, long sinceNanos, int earlierDials, Runnable afterDial) {
-        BooleanSupplier stillSilent = () -> notHeardSince(broker, sinceNanos);
+        BooleanSupplier stillSilent = () -> isSilentSince(broker, sinceNanos);
         Runnable redial =
                 () -> {
                     if (!writePath.isOver()
@@ -366,7 +369,8 @@ final class BrokerSessionTracker {
                     }
                 };
         CompletableFuture<Answer> dial = ports.probe().probe(broker);
-        // Act on the result even after the timeout: on a starved controller every probe is slow.
+        // Act on the result even if it arrives after the timeout, because every probe is slow when
+        // the controller is short of CPU.
         var unused =
                 dial.thenAccept(
                         answer ->
@@ -401,11 +405,11 @@ final class BrokerSessionTracker {
                 .filter(broker -> broker.brokerEpoch() == brokerEpoch && !broker.fenced());
     }
 
-    private boolean notHeardSince(BrokerImage broker, long nanos) {
+    private boolean isSilentSince(BrokerImage broker, long nanos) {
         BrokerSession session = sessions.get(broker.id());
         return session == null
                 || session.brokerEpoch() != broker.brokerEpoch()
-                || !session.heardSince(nanos);
+                || !session.hadContactSince(nanos);
     }
 
     private void fence(int brokerId, long brokerEpoch, String cause, BooleanSupplier causeHolds) {

@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the results of log comparisons after unclean restarts: each leader elected, and a periodic
- * warning about the partitions that stay offline. Used only on the controller's event loop.
+ * Logs the results of elections by log comparison, which the controller holds when all candidates
+ * for a partition have restarted uncleanly. It logs each elected leader, and periodically warns
+ * about the partitions that stay offline. Used only on the controller's event loop.
  */
 final class ComparisonLog {
 

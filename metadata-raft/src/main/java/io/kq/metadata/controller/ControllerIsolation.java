@@ -8,15 +8,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether it is the controller that cannot be called. Its peers then fall silent although
- * they still respond when it calls them, and fencing them would leave every partition to the one
- * node that nobody reaches. Time is passed in; not thread-safe.
+ * Detects that the controller itself is unreachable. The sign is that its peers stop sending
+ * heartbeats, but still respond when the controller probes them. Fencing those peers would move
+ * every partition to the one node that nobody can reach, so the controller resigns or waits
+ * instead. Time is passed in; not thread-safe.
  *
- * <p>The <i>peers</i> are the other unfenced voters or, for a single voter, the unfenced brokers.
+ * <p>The <i>peers</i> are the other unfenced voters or, for a single voter, the unfenced brokers. A
+ * peer is <i>silent</i> if it has not called the controller for half a session timeout.
  */
 final class ControllerIsolation {
 
-    /** With one silent peer, the fault can as well be that peer's. */
+    /**
+     * How many silent peers must respond to probes before the controller is sure that it is
+     * unreachable. With only one, the fault may be that peer's.
+     */
     private static final int PEERS_FOR_CERTAINTY = 2;
 
     private static final int PROBED_MAX = 4;
@@ -36,8 +41,8 @@ final class ControllerIsolation {
     private boolean isolated;
 
     /**
-     * No broker is fenced for silence before this time. All sessions expire during an isolation,
-     * and their nodes reconnect one by one.
+     * No broker is fenced for silence before this time. All sessions expire while the controller is
+     * unreachable, and the nodes need time to reconnect one by one afterwards.
      */
     private long graceEndNanos;
 
@@ -84,24 +89,33 @@ final class ControllerIsolation {
         return peers.stream().filter(responding::contains).collect(Collectors.toSet());
     }
 
-    /** Whether no peer has called recently. It stays true only for a limited time. */
+    /**
+     * Whether the controller may be unreachable, because no peer has called it recently. This turns
+     * false again a few session timeouts after the last call, so that dead peers do not block the
+     * controller forever.
+     */
     boolean isInDoubt(List<Integer> peers, long nowNanos) {
-        return isUncalled(peers, Reachability.DOUBT_SESSIONS, nowNanos);
+        return lostContactWithin(peers, Reachability.DOUBT_SESSIONS, nowNanos);
     }
 
     /**
-     * Whether the controller has a reason to resign. An election backoff or a failed leadership
-     * transfer delays the resignation.
+     * Whether the controller is likely to resign, because its peers respond to probes but none
+     * calls it. The resignation itself can be delayed by an election backoff or a failed leadership
+     * transfer.
      */
     boolean mayResignSoon(List<Integer> peers, long nowNanos) {
         return !responding(peers).isEmpty()
-                && isUncalled(peers, Reachability.DEFERRAL_SESSIONS_MAX, nowNanos);
+                && lostContactWithin(peers, Reachability.DEFERRAL_SESSIONS_MAX, nowNanos);
     }
 
-    private boolean isUncalled(List<Integer> peers, int sessionsMax, long nowNanos) {
+    /**
+     * Whether there are peers, none of them has called recently, and the last call was less than
+     * {@code sessionsMax} session timeouts ago.
+     */
+    private boolean lostContactWithin(List<Integer> peers, int sessionsMax, long nowNanos) {
         long sinceNanos = beganNanos;
         for (int id : peers) {
-            if (isHeard(id, nowNanos)) {
+            if (hasRecentContact(id, nowNanos)) {
                 return false;
             }
             long contact = contacts.getOrDefault(id, beganNanos);
@@ -116,15 +130,16 @@ final class ControllerIsolation {
      * @param mayResign whether the peers are voters, and the quorum is not slow
      */
     Response onExpiry(List<Integer> peers, boolean mayResign, long nowNanos) {
-        int witnesses = responding(peers).size();
-        if (witnesses <= peers.stream().filter(id -> isHeard(id, nowNanos)).count()) {
+        int silentButAlive = responding(peers).size();
+        if (silentButAlive <= peers.stream().filter(id -> hasRecentContact(id, nowNanos)).count()) {
             return fenceAfterGrace(nowNanos);
         }
         if (resigned && nowNanos - resignedNanos < sessionNanos / 2) {
             return Response.WAIT;
         }
         boolean certain =
-                witnesses >= PEERS_FOR_CERTAINTY && nowNanos - lastContactNanos > sessionNanos / 2;
+                silentButAlive >= PEERS_FOR_CERTAINTY
+                        && nowNanos - lastContactNanos > sessionNanos / 2;
         isolated |= certain;
         if (mayResign && (certain || !resigned)) {
             resigned = true;
@@ -138,7 +153,7 @@ final class ControllerIsolation {
         return nowNanos - graceEndNanos < 0 ? Response.WAIT : Response.FENCE;
     }
 
-    private boolean isHeard(int nodeId, long nowNanos) {
+    private boolean hasRecentContact(int nodeId, long nowNanos) {
         return contacts.containsKey(nodeId) && !isSilent(nodeId, nowNanos);
     }
 

@@ -368,7 +368,8 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                                         image,
                                         turn),
                         Outcome.ignored()));
-        // Before any broker registers, so that a node that is ready can authenticate these users.
+        // These users are created before any broker registers, so that every node that is ready can
+        // authenticate them.
         writePath.createFirstUsers();
         writePath.enqueue(
                 PendingOperation.internal(

@@ -116,8 +116,9 @@ final class ControllerWritePath implements BatchQueue.Owner<PendingOperation<?>>
     }
 
     /**
-     * Queues periodic work: expiring stored responses and, when idle, creating the first users or
-     * the decoy secret, or writing a no-op. Called several times a second.
+     * Queues periodic work: expiring stored responses and, when idle, creating the configured first
+     * users or the secret from which SCRAM derives fake credentials for unknown users, or writing a
+     * no-op. Called several times a second.
      */
     void tick(long nowNanos) {
         if (queue.isClosed()) {
@@ -207,7 +208,8 @@ final class ControllerWritePath implements BatchQueue.Owner<PendingOperation<?>>
         }
         batch.add(decided);
         if (!decided.decision().finished()) {
-            // It returns to the head of the queue, so nothing is decided between its parts.
+            // An unfinished operation returns to the head of the queue, so that no other is decided
+            // between its parts.
             queue.putBack(List.of(operation));
         }
         return decided.decision().finished();

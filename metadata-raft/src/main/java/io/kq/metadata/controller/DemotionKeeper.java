@@ -8,10 +8,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Demotes the nodes that report a slow disk and reinstates those that recover, during one
- * controller term. The demotion is applied again each second, because the node may have received
- * new partitions, or have substituted for a replica that is now back. Used only on the controller's
- * event loop.
+ * Demotes the brokers that report a slow disk, which moves leaderships and ISR memberships away
+ * from them, and reinstates those that recover. It lives for one controller term. The demotion is
+ * applied again each second, because the broker may have received new partitions, or have
+ * substituted for a replica that is now back. Used only on the controller's event loop.
  */
 final class DemotionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DemotionKeeper.class);

@@ -1,20 +1,24 @@
 package io.kq.metadata.controller;
 
 /**
- * What a node has concluded about its disks by comparing them with its peers'.
+ * A node's report on the health of its disks, which it judges by comparing their latency with its
+ * peers'.
  *
- * @param directory the one that is slow or stalled; empty if none is
- * @param blocked a write is overdue, so the node's event loops may be stuck. This is known seconds
- *     before the condition is.
+ * @param directory the data directory that is slow or stalled; empty if none is
+ * @param blocked whether a write is overdue, so that the node's event loops may be stuck. The node
+ *     knows this seconds before it can determine the condition.
  */
 public record DiskReport(
         int nodeId, long brokerEpoch, Condition condition, String directory, boolean blocked) {
-    /** What the node asks of the voters. */
+    /** The state of the node's disks, which determines what the voters do about it. */
     public enum Condition {
         HEALTHY,
-        /** To be demoted. */
+        /** The controller demotes the node: it moves leaderships away from it. */
         SLOW,
-        /** To be fenced, and replaced as the leader of its Raft groups. */
+        /**
+         * The controller fences the node, and the other voters replace it as the leader of its Raft
+         * groups.
+         */
         STALLED
     }
 }

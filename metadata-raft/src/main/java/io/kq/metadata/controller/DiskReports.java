@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The last {@link DiskReport} of each node. Every voter keeps them, so a new controller can act at
- * once. A node repeats its report for as long as it matters. Any thread; takes no lock that a
- * thread could hold while it waits for a disk.
+ * once. A node repeats its report for as long as the condition lasts, and a report expires after
+ * {@link #LIFETIME}. Any thread; takes no lock that a thread could hold while it waits for a disk.
  */
 public final class DiskReports {
     private static final Duration LIFETIME = Duration.ofSeconds(5);
@@ -45,7 +45,10 @@ public final class DiskReports {
         return of(nodeId).filter(report -> report.condition() == condition).isPresent();
     }
 
-    /** Whether the node's threads may be waiting for its disk. */
+    /**
+     * Whether the node has reported a stalled or slow disk or an overdue write, so that its threads
+     * may be waiting for the disk.
+     */
     boolean isSick(int nodeId) {
         return isStalled(nodeId) || isSlow(nodeId) || isBlocked(nodeId);
     }

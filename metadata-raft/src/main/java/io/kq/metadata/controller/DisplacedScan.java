@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Scans the displaced partitions, those that their preferred replica does not lead, in passes of
- * several limited steps. After the loss of a rack or a restart of the whole cluster there can be a
- * million, and the event loop that scans them also answers heartbeats. Used only on that loop.
+ * Iterates over the <i>displaced</i> partitions: those that their preferred replica does not lead.
+ * One pass over them is split into steps of limited size. After the loss of a rack or a restart of
+ * the whole cluster there can be a million of them, and the event loop that scans them also answers
+ * heartbeats. Used only on that loop.
  */
 final class DisplacedScan {
 

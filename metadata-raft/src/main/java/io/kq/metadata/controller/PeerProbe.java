@@ -10,8 +10,8 @@ public interface PeerProbe {
     CompletableFuture<Boolean> reaches(int nodeId, Duration timeout);
 
     /**
-     * Whether the node responds to a witness node. Fails if the witness does not respond, or runs a
-     * version without this call.
+     * Asks a third node, the witness, whether it can reach the node. Fails if the witness does not
+     * respond, or runs a version without this call.
      */
     CompletableFuture<Boolean> reachesFrom(int witnessId, int nodeId, Duration timeout);
 }

@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
  * Runs the periodic leader elections, those that no fencing or unfencing of a broker triggers. It
  * holds soft state for one term, and is used only on the controller's event loop.
  *
- * <p>It compares logs where only uncleanly restarted replicas could lead, because any of them may
- * have lost committed records (rule 24). It starts unclean elections where a topic allows them
+ * <p>Where all candidates for a partition have restarted uncleanly, any of them may have lost
+ * committed records, so it asks them for the state of their logs (a <i>survey</i>) and elects the
+ * most complete one (replication rule 24). It starts unclean elections where a topic allows them
  * (rule 25), and moves leadership back to preferred leaders to restore the balance (rule 26).
  */
 final class PeriodicElections {

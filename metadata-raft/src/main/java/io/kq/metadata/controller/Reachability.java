@@ -3,30 +3,31 @@ package io.kq.metadata.controller;
 import java.util.Optional;
 
 /**
- * Decides whether one process of a node that sends heartbeats can also be called. Time is passed
- * in; not thread-safe.
+ * Decides whether one node process, whose heartbeats reach the controller, is unreachable: other
+ * nodes cannot connect to it, or it receives no metadata. The controller probes the node, and asks
+ * other nodes (<i>witnesses</i>) to confirm a failure. Time is passed in; not thread-safe.
  *
- * <p>Evidence counts only while heartbeats arrive steadily. A node that is paused, overloaded or
- * cut off in both directions is left to its session timeout.
+ * <p>Failed probes count only while the node's heartbeats arrive steadily. A node that is paused,
+ * overloaded or cut off in both directions is fenced by its session timeout instead.
  */
 final class Reachability {
 
     /**
-     * How many session timeouts a node may go without applying metadata. A large image takes
-     * seconds, and a disk that stalls for as long does not keep the node from serving its
-     * partitions.
+     * How many session timeouts a node may go without applying metadata. The limit is generous
+     * because loading a large image takes seconds, and a metadata disk that stalls for as long does
+     * not keep the node from serving its partitions.
      */
     private static final int STALL_SESSIONS = 5;
 
     /**
-     * After this many session timeouts, a check without a result is taken to have no witness, and
-     * the node is trusted.
+     * How many session timeouts a check may stay without a result. After that, the controller
+     * assumes that no witness is available, and treats the node as reachable.
      */
     static final int DOUBT_SESSIONS = 2;
 
     /**
-     * How many session timeouts ISR proposals wait for a delayed check. It is limited because
-     * writes may be waiting for those proposals.
+     * How many session timeouts the controller may reject the node's ISR changes while its check is
+     * delayed. The time is limited because writes may be waiting for those changes.
      */
     static final int DEFERRAL_SESSIONS_MAX = 10;
 
@@ -34,7 +35,7 @@ final class Reachability {
     private final long createdNanos;
 
     private Optional<Unreachable> verdict = Optional.empty();
-    private boolean heard;
+    private boolean everHeartbeated;
     private long heartbeatNanos;
     private boolean everReached;
 
@@ -45,7 +46,7 @@ final class Reachability {
     private long reachedNanos;
 
     /** Whether a witness has failed to reach the node since {@link #reachedNanos}. */
-    private boolean confirmed;
+    private boolean witnessFailed;
 
     private long appliedIndex = -1;
     private long committedIndex = -1;
@@ -53,19 +54,23 @@ final class Reachability {
     /** When the node last applied metadata or was caught up, or its heartbeats resumed. */
     private long progressNanos;
 
-    /** When the node last showed a symptom. {@link #suspectIndex} is the committed index then. */
+    /**
+     * When the node was last {@linkplain #isSuspect suspect}. {@link #suspectIndex} is the
+     * committed index at that time.
+     */
     private long suspectNanos;
 
     private long suspectIndex;
 
     /**
-     * When a symptom was last blamed on the whole cluster. Nodes recover from a common fault one by
-     * one, so the last ones need the usual time from then on.
+     * When the node was last suspect while the fault seemed to be the controller's or the whole
+     * cluster's. Nodes recover from a common fault one by one, so the timeout for fencing this node
+     * restarts at that time.
      */
-    private long excusedNanos;
+    private long commonFaultNanos;
 
-    private boolean excused;
-    private long excuseChangedNanos;
+    private boolean commonFault;
+    private long commonFaultChangedNanos;
 
     Reachability(long sessionNanos, long nowNanos) {
         this.sessionNanos = sessionNanos;
@@ -74,13 +79,13 @@ final class Reachability {
         this.reachedNanos = nowNanos;
         this.respondedNanos = nowNanos;
         this.progressNanos = nowNanos;
-        this.excusedNanos = nowNanos;
-        this.excuseChangedNanos = nowNanos;
+        this.commonFaultNanos = nowNanos;
+        this.commonFaultChangedNanos = nowNanos;
     }
 
     /**
-     * Why the node is unreachable. Present from the decision to fence it until it has been healthy
-     * for a whole session timeout.
+     * Returns why the node is unreachable, or empty if it counts as reachable. A verdict lasts from
+     * the decision to fence the node until it has been healthy for a whole session timeout.
      */
     Optional<Unreachable> verdict() {
         return verdict;
@@ -89,16 +94,16 @@ final class Reachability {
     void onHeartbeat(long applied, long committed, boolean fenced, long nowNanos) {
         if (!isHeard(nowNanos)) {
             reachedNanos = nowNanos;
-            confirmed = false;
+            witnessFailed = false;
             progressNanos = nowNanos;
             suspectNanos = nowNanos;
         }
-        // A node that is starting stays fenced by itself until it has caught up.
+        // A starting node stays fenced anyway until it has caught up, so its lag is not a symptom.
         boolean starting = fenced && verdict.isEmpty();
         if (applied > appliedIndex || applied >= committed || starting) {
             progressNanos = nowNanos;
         }
-        heard = true;
+        everHeartbeated = true;
         heartbeatNanos = nowNanos;
         appliedIndex = Math.max(appliedIndex, applied);
         committedIndex = committed;
@@ -109,26 +114,28 @@ final class Reachability {
         everReached = true;
         respondedNanos = nowNanos;
         reachedNanos = nowNanos;
-        confirmed = false;
+        witnessFailed = false;
     }
 
     /** Records that the node did not respond to a witness that was asked at {@code askedNanos}. */
     void onWitnessFailed(long askedNanos) {
-        confirmed |= askedNanos - reachedNanos >= 0;
+        witnessFailed |= askedNanos - reachedNanos >= 0;
     }
 
     boolean wasReached() {
         return everReached;
     }
 
+    /** Whether a heartbeat has arrived within the last half of a session timeout. */
     boolean isHeard(long nowNanos) {
-        return heard && nowNanos - heartbeatNanos <= sessionNanos / 2;
+        return everHeartbeated && nowNanos - heartbeatNanos <= sessionNanos / 2;
     }
 
     boolean isSilentForASession(long nowNanos) {
         return nowNanos - heartbeatNanos >= sessionNanos;
     }
 
+    /** Whether the node has not responded to a probe for half a session timeout. */
     boolean isOverdue(long nowNanos) {
         return nowNanos - reachedNanos > sessionNanos / 2;
     }
@@ -140,12 +147,12 @@ final class Reachability {
     }
 
     /**
-     * Whether the check of the node's port has no result yet. It stays true only for a limited
-     * time.
+     * Whether it is still unknown if the node's port can be reached. This turns false after {@link
+     * #DOUBT_SESSIONS} session timeouts even without a result.
      */
     boolean isInDoubt(long nowNanos) {
         long limitNanos = DOUBT_SESSIONS * sessionNanos;
-        if (!excused && isOverdue(nowNanos) && nowNanos - excusedNanos < limitNanos) {
+        if (!commonFault && isOverdue(nowNanos) && nowNanos - commonFaultNanos < limitNanos) {
             return true;
         }
         return everReached
@@ -154,21 +161,25 @@ final class Reachability {
     }
 
     /**
-     * Whether its node port does not respond, and a verdict is still expected. A gap in its
-     * heartbeats or a short fault of the whole cluster only delays that verdict.
+     * Whether the node's port does not respond, and the node is likely to be found unreachable. A
+     * gap in its heartbeats or a short fault of the whole cluster only delays that verdict.
      */
     boolean mayBeFencedSoon(long nowNanos) {
         long unresponsiveNanos = nowNanos - respondedNanos;
         if (everReached && unresponsiveNanos <= sessionNanos / 2) {
             return false;
         }
-        long checkedNanos = Math.min(nowNanos - reachedNanos, nowNanos - excuseChangedNanos);
+        long checkedNanos = Math.min(nowNanos - reachedNanos, nowNanos - commonFaultChangedNanos);
         boolean pending = !isHeard(nowNanos) || checkedNanos < DOUBT_SESSIONS * sessionNanos;
         return (pending && unresponsiveNanos < DEFERRAL_SESSIONS_MAX * sessionNanos)
                 || needsFencing(nowNanos);
     }
 
-    /** A verdict outlasts the symptoms, but only to keep a fenced node from flapping. */
+    /**
+     * Whether the node has a verdict and still shows the symptoms. The verdict alone is no reason
+     * to fence it: a verdict outlasts the symptoms only so that a fenced node is not unfenced too
+     * early.
+     */
     boolean needsFencing(long nowNanos) {
         return verdict.isPresent() && isSuspect(nowNanos) && cause(nowNanos).isPresent();
     }
@@ -179,18 +190,18 @@ final class Reachability {
      * @param mayFence false while the fault is more likely the controller's or the whole cluster's
      */
     void judge(boolean mayFence, long nowNanos) {
-        if (excused == mayFence) {
-            excuseChangedNanos = nowNanos;
+        if (commonFault == mayFence) {
+            commonFaultChangedNanos = nowNanos;
         }
-        excused = !mayFence;
+        commonFault = !mayFence;
         if (!isHeard(nowNanos)) {
             return;
         }
         if (isSuspect(nowNanos)) {
             suspectNanos = nowNanos;
             suspectIndex = committedIndex;
-            if (excused) {
-                excusedNanos = nowNanos;
+            if (commonFault) {
+                commonFaultNanos = nowNanos;
             } else if (verdict.isEmpty()) {
                 verdict = cause(nowNanos);
             }
@@ -200,11 +211,13 @@ final class Reachability {
     }
 
     private Optional<Unreachable> cause(long nowNanos) {
-        long unexcused = nowNanos - excusedNanos;
-        if (confirmed && Math.min(nowNanos - reachedNanos, unexcused) >= sessionNanos) {
+        long sinceCommonFaultNanos = nowNanos - commonFaultNanos;
+        if (witnessFailed
+                && Math.min(nowNanos - reachedNanos, sinceCommonFaultNanos) >= sessionNanos) {
             return Optional.of(Unreachable.NODE_PORT);
         }
-        return Math.min(heartbeatNanos - progressNanos, unexcused) >= STALL_SESSIONS * sessionNanos
+        return Math.min(heartbeatNanos - progressNanos, sinceCommonFaultNanos)
+                        >= STALL_SESSIONS * sessionNanos
                 ? Optional.of(Unreachable.METADATA)
                 : Optional.empty();
     }

@@ -17,9 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds nodes that can call but cannot be called, during one controller term. It runs the probes
- * that {@link Reachability} and {@link ControllerIsolation} decide by. A node that reports a
- * stalled disk counts as one of them. Loop thread only.
+ * Finds nodes whose heartbeats reach the controller but which other nodes cannot connect to, so
+ * that the controller can fence them. It lives for one controller term, and is used only on the
+ * controller's event loop.
+ *
+ * <p>This class sends the probes and collects their results. It probes each node directly and, if
+ * that fails, asks other nodes (<i>witnesses</i>) to try too. {@link Reachability} then decides for
+ * each node whether it is unreachable, and {@link ControllerIsolation} decides whether the
+ * controller itself is. A node that reports a stalled disk is kept fenced in the same way.
  */
 final class ReachabilityKeeper {
 
@@ -28,7 +33,10 @@ final class ReachabilityKeeper {
     private static final Duration INTERVAL_MAX = Duration.ofSeconds(1);
     private static final int WITNESSES = 2;
 
-    /** A longer session would keep a frozen leader in place for too long. */
+    /**
+     * The limit on {@link #sessionFactor}. A longer session timeout would leave a frozen broker as
+     * the leader of its partitions for too long.
+     */
     private static final int SESSION_FACTOR_MAX = 4;
 
     private final ControllerWritePath writePath;
@@ -44,7 +52,7 @@ final class ReachabilityKeeper {
     private long probedNanos;
     private Map<Integer, Unreachable> unreachable = Map.of();
 
-    /** One process of another node. */
+    /** The probe state of one other node, for one broker epoch. */
     private static final class Node {
         private final int id;
         private final long brokerEpoch;
@@ -53,8 +61,10 @@ final class ReachabilityKeeper {
         private boolean probing;
         private boolean lastProbeFailed;
 
-        /** How often it returned no result as a witness, as an older version does. */
-        private int abstentions;
+        /**
+         * How often this node returned no result when asked to be a witness, as older versions do.
+         */
+        private int emptyWitnessResults;
 
         Node(BrokerImage broker, Reachability state) {
             this.id = broker.id();
@@ -81,7 +91,10 @@ final class ReachabilityKeeper {
         this.isolation = new ControllerIsolation(sessionNanos, probedNanos);
     }
 
-    /** Every unfenced node is in doubt until this controller has reached it. */
+    /**
+     * Starts tracking the unfenced nodes at the beginning of the term. Their reachability counts as
+     * unknown until they respond to a probe.
+     */
     void begin(List<BrokerImage> unfenced, long nowNanos) {
         unfenced.stream()
                 .filter(broker -> broker.id() != reachabilityPorts.nodeId())
@@ -118,7 +131,10 @@ final class ReachabilityKeeper {
         }
     }
 
-    /** A fenced node must not get leaderships that it would lose again a moment later. */
+    /**
+     * Whether a fenced node may be unfenced. It may not while its disk is stalled, or while it is
+     * or may be unreachable, because it would get leaderships and lose them again a moment later.
+     */
     boolean mayUnfence(int nodeId, long nowNanos) {
         if (disks.isStalled(nodeId)) {
             return false;
@@ -132,7 +148,8 @@ final class ReachabilityKeeper {
         Node node = nodes.get(nodeId);
         return node == null
                 || (node.state.verdict().isEmpty()
-                        && !(node.state.isInDoubt(nowNanos) && suspectsAreFew(nowNanos)));
+                        && !(node.state.isInDoubt(nowNanos)
+                                && atMostHalfLookUnreachable(nowNanos)));
     }
 
     List<DiskReport> stalledDisks() {
@@ -146,7 +163,11 @@ final class ReachabilityKeeper {
         return unreachable;
     }
 
-    /** A leader that no follower can call would remove every successor before it is fenced. */
+    /**
+     * Whether the controller must reject this leader's ISR changes for now, because the leader may
+     * be unreachable. Its followers cannot fetch then, so it would remove them all from the ISR,
+     * and no replica could take over once it is fenced.
+     */
     boolean defersIsrProposalsOf(int nodeId) {
         if (!reachabilityPorts.enabled().getAsBoolean()) {
             return false;
@@ -166,8 +187,9 @@ final class ReachabilityKeeper {
     }
 
     /**
-     * The multiplier of the session timeout. Heartbeats are as slow as votes, so sessions are
-     * extended together with the election timeout.
+     * Returns the multiplier of the session timeout, which is normally 1. Delays that slow Raft
+     * elections also slow broker heartbeats, so the session timeout grows with the election
+     * timeout.
      */
     int sessionFactor() {
         return Math.min(SESSION_FACTOR_MAX, reachabilityPorts.electionBackoff().getAsInt());
@@ -179,8 +201,10 @@ final class ReachabilityKeeper {
      */
     boolean mayFenceSilent(long nowNanos) {
         if (disks.isBlocked(reachabilityPorts.nodeId())) {
-            // Heartbeats arrive on threads that also write to that disk. The next controller would
-            // commit the fencing, and so leave the partitions to the one node that is stuck.
+            // This node's own disk is blocked. The threads that receive heartbeats also write to
+            // that disk, so the other node may only seem silent. If the fencing were proposed, the
+            // next controller would commit it, and so move the partitions to the one node that is
+            // stuck.
             return false;
         }
         if (!reachabilityPorts.enabled().getAsBoolean()) {
@@ -212,7 +236,7 @@ final class ReachabilityKeeper {
             probeAll(nowNanos);
         }
         boolean mayFence =
-                suspectsAreFew(nowNanos)
+                atMostHalfLookUnreachable(nowNanos)
                         && sessionFactor() == 1
                         && !disks.isBlocked(reachabilityPorts.nodeId());
         nodes.values().forEach(node -> node.state.judge(mayFence, nowNanos));
@@ -254,18 +278,21 @@ final class ReachabilityKeeper {
         return Map.copyOf(verdicts);
     }
 
-    /** If most brokers look unreachable, the fault is elsewhere, and nobody could take over. */
-    private boolean suspectsAreFew(long nowNanos) {
+    /**
+     * Whether at most half of the brokers look unreachable. If more do, the fault is probably the
+     * network's or the controller's, and fencing them would leave no broker to take over.
+     */
+    private boolean atMostHalfLookUnreachable(long nowNanos) {
         int brokers = writePath.image().isControllerOnly(reachabilityPorts.nodeId()) ? 0 : 1;
-        int suspects = 0;
+        int failing = 0;
         for (Node node : nodes.values()) {
             if (node.hostsReplicas) {
                 brokers++;
-                suspects +=
+                failing +=
                         node.state.isSuspect(nowNanos) || node.state.verdict().isPresent() ? 1 : 0;
             }
         }
-        return 2 * suspects <= brokers;
+        return 2 * failing <= brokers;
     }
 
     private void probeAll(long nowNanos) {
@@ -279,8 +306,10 @@ final class ReachabilityKeeper {
             }
         }
         for (int id : isolation.silent(peers(), nowNanos)) {
-            // On a new connection, and only the registered process counts: one that is starting
-            // has no session either. A sick disk explains a peer's silence.
+            // Probe each peer that sends no heartbeats, on a new connection. A response suggests
+            // that the peer cannot reach the controller. It does not count if it comes from a newly
+            // started process, which has no session yet, or if the peer's disk is slow or stalled,
+            // which explains the missing heartbeats.
             Dials.await(
                     ports.probe().probe(writePath.image().broker(id).orElseThrow()),
                     ports.loop(),
@@ -309,30 +338,31 @@ final class ReachabilityKeeper {
     }
 
     /**
-     * Chooses the nodes that probe a suspect. Brokers are preferred, because they are its
-     * followers. The choice is stable, so that verdicts do not flap.
+     * Chooses the witnesses that probe a node which the controller cannot reach. Brokers are
+     * preferred to controller-only nodes, because they are the ones that must fetch from it. The
+     * choice is stable, so that the result does not flap.
      */
-    private List<Node> witnessesOf(Node suspect, long nowNanos) {
+    private List<Node> witnessesOf(Node target, long nowNanos) {
         return nodes.values().stream()
-                .filter(node -> node.id != suspect.id && node.state.isHeard(nowNanos))
+                .filter(node -> node.id != target.id && node.state.isHeard(nowNanos))
                 .filter(node -> !node.lastProbeFailed && !node.state.isOverdue(nowNanos))
                 .sorted(
-                        Comparator.comparingInt((Node node) -> node.abstentions)
+                        Comparator.comparingInt((Node node) -> node.emptyWitnessResults)
                                 .thenComparing(node -> !node.hostsReplicas))
                 .limit(WITNESSES)
                 .toList();
     }
 
-    private void probeThroughWitness(Node witness, Node suspect, long askedNanos) {
+    private void probeThroughWitness(Node witness, Node target, long askedNanos) {
         continueOnLoop(
-                reachabilityPorts.probe().reachesFrom(witness.id, suspect.id, probeTimeout),
+                reachabilityPorts.probe().reachesFrom(witness.id, target.id, probeTimeout),
                 reached -> {
                     if (reached.isEmpty()) {
-                        witness.abstentions++;
+                        witness.emptyWitnessResults++;
                     } else if (reached.get()) {
-                        suspect.state.onReached(ports.clock().nanoTime());
+                        target.state.onReached(ports.clock().nanoTime());
                     } else {
-                        suspect.state.onWitnessFailed(askedNanos);
+                        target.state.onWitnessFailed(askedNanos);
                     }
                 });
     }
@@ -353,7 +383,10 @@ final class ReachabilityKeeper {
                 .toList();
     }
 
-    /** The controller's peers, as {@link ControllerIsolation} defines them. */
+    /**
+     * Returns the nodes whose heartbeats show that the controller is reachable: the other unfenced
+     * voters or, if it is the only voter, the unfenced brokers.
+     */
     private List<Integer> peers() {
         MetadataImage image = writePath.image();
         List<Integer> voters = otherVoters();

@@ -24,8 +24,8 @@ public interface ReplicaProbe {
 
     /**
      * Asks a broker to delete records before it is elected, so that records that another replica
-     * has deleted do not reappear (rule 24). There is no retry or response: the next reports show
-     * whether it has.
+     * has deleted do not reappear (replication rule 24). There is no retry or response: the next
+     * reports show whether it has.
      */
     void delete(BrokerImage broker, List<Deletion> deletions);
 

@@ -3,8 +3,9 @@ package io.kq.metadata.controller;
 import io.kq.metadata.decision.ConfigDecisions;
 
 /**
- * Writes this controller's static {@code min.insync.replicas} to the metadata: when its term
- * begins, or once the cluster is upgraded. Loop thread only.
+ * Writes the {@code min.insync.replicas} of this controller's config file to the metadata: when its
+ * term begins, or once the cluster's metadata version allows it. Used only on the controller's
+ * event loop.
  */
 final class StaticMinIsr {
 

@@ -9,12 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The unfenced brokers that a new controller has not heard from yet. They all reconnect at once,
- * and hundreds of them can take longer than a session timeout. Loop thread only.
+ * Tracks the unfenced brokers that have not yet contacted a newly elected controller, and delays
+ * their fencing. All brokers reconnect at once after a failover, and with hundreds of them that can
+ * take longer than a session timeout. Used only on the controller's event loop.
  */
 final class Takeover {
 
-    /** Each dial opens a connection, and competes with the brokers that are reconnecting. */
+    /**
+     * The limit on concurrent probes. Each opens a connection, and competes with the brokers that
+     * are reconnecting.
+     */
     static final int CONCURRENT_DIALS_MAX = 16;
 
     private final Set<Integer> awaited = new HashSet<>();
@@ -41,8 +45,11 @@ final class Takeover {
         }
     }
 
-    /** Only a broker's first contact counts, so the grace period always ends. */
-    void heard(int brokerId, long nowNanos) {
+    /**
+     * Records contact from a broker, and extends the grace period of those that are still awaited.
+     * Only a broker's first contact extends it, so the period always ends.
+     */
+    void onContact(int brokerId, long nowNanos) {
         if (awaited.remove(brokerId)) {
             graceEndNanos = nowNanos + graceNanos;
         }

@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts unclean elections for topics with {@code unclean.leader.election.enable} (rule 25). It
- * waits one broker session timeout first: when brokers restart together, an out-of-sync replica is
- * often up a moment before one that has every record. Soft state of one controller term. Loop
- * thread only.
+ * Starts unclean elections for topics with {@code unclean.leader.election.enable} (replication rule
+ * 25). It waits one broker session timeout first: when brokers restart together, an out-of-sync
+ * replica is often up a moment before one that has every record. It holds soft state for one
+ * controller term, and is used only on the controller's event loop.
  */
 final class UncleanElector {
 
@@ -32,12 +32,15 @@ final class UncleanElector {
 
     private final DisplacedScan scan = new DisplacedScan();
 
-    /** When each outage was first seen or last surveyed. */
+    /** When each outage was first seen, or when its replicas were last asked for their logs. */
     private final FirstSeen<Outage> waitingSince = new FirstSeen<>();
 
     private boolean electing;
 
-    /** The epoch tells one outage from the next, even if no check saw the leader between them. */
+    /**
+     * A period in which a partition has no leader. The leader epoch distinguishes two outages, even
+     * if no check saw the leader between them.
+     */
     private record Outage(TopicIdPartition partition, int leaderEpoch) {}
 
     UncleanElector(ControllerWritePath writePath, LogSurveys surveys, ControllerConfig config) {
@@ -52,7 +55,8 @@ final class UncleanElector {
         List<Outage> due = nextDue(image, nowNanos);
         if (!electing && !due.isEmpty()) {
             electing = true;
-            // To the end of the queue, so that undecidable partitions do not starve the others.
+            // Restart their wait, so that partitions for which no leader is found do not starve the
+            // others.
             due.forEach(outage -> waitingSince.restart(outage, nowNanos));
             surveys.make(due.stream().map(Outage::partition).toList(), image, this::elect);
         }
