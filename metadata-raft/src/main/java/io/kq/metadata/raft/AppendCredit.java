@@ -10,7 +10,10 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCall;
  */
 final class AppendCredit<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
-    /** As many as a leader sends without a reply, which a follower must hold anyway. */
+    /**
+     * How many messages are requested at once. A leader sends this many without waiting for a
+     * reply, so the follower must be able to hold them anyway.
+     */
     static final int BATCH = RaftSettings.APPENDS_IN_FLIGHT_MAX;
 
     /** The messages that were requested from the transport but not yet by the handler. */

@@ -5,8 +5,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.util.AwaitForSignal;
 
 /**
- * Wakes an appender's thread, also if it is only about to wait. Ratis' own class drops such a
- * signal, and the entry is then sent with the next heartbeat. One thread waits; any may signal.
+ * The signal that wakes a log appender's thread. Unlike Ratis' own class, it remembers a signal
+ * that arrives just before the thread waits; a lost signal would delay the entry until the next
+ * heartbeat. One thread waits; any may signal.
  */
 final class AppenderSignal extends AwaitForSignal {
 

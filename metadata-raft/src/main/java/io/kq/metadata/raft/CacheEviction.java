@@ -8,12 +8,13 @@ import org.apache.ratis.util.AwaitToRun;
 /**
  * Ends the thread that evicts a log's cached segments, before the log is closed. Ratis 3.3.0 joins
  * that thread while it holds the write lock that the thread needs, so a close deadlocks if a
- * segment has just rolled. The first entry of a term rolls one, and a leader that stops causes a
- * new term.
+ * segment has just rolled. That is likely at shutdown, because a leader that stops causes a new
+ * term, and the first entry of a term rolls a segment.
  */
 final class CacheEviction {
 
-    // Looked up at every start of a voter, so a Ratis version with other fields fails every test.
+    // The field is looked up whenever a voter starts, so tests fail at once if a new Ratis version
+    // renames it.
     private final Field thread;
 
     CacheEviction() {

@@ -7,9 +7,10 @@ import java.time.Duration;
  * passed in; not thread-safe.
  *
  * <p>Ratis does not recover a lost acknowledgement: it resends nothing, and heartbeat responses
- * have no match index. The acknowledgement of a later entry covers it, but with one batch in flight
- * none follows. Resending would be unsafe, because a follower acknowledges a duplicate before its
- * sync.
+ * have no match index. The acknowledgement of a later entry would cover it, but kq has only one
+ * batch in flight, so no later entry follows. Resending would be unsafe, because a follower
+ * acknowledges a duplicate before its sync. The leader therefore appends an empty entry, and steps
+ * down if that does not help either.
  */
 final class CommitProgress {
 
@@ -25,7 +26,7 @@ final class CommitProgress {
     /**
      * The group as its leader sees it.
      *
-     * @param electionTimeout the longest, including any backoff
+     * @param electionTimeout the maximum election timeout, including any backoff
      */
     record Observation(long term, long lastIndex, long commitIndex, Duration electionTimeout) {}
 
@@ -48,7 +49,8 @@ final class CommitProgress {
             return Action.NONE;
         }
         actedNanos = nowNanos;
-        // Voters that are slow to elect are slow to commit, and another election would not help.
+        // The limit grows with the election timeout: delays that slow elections also slow commits,
+        // and another election would not help.
         long limitNanos = Math.max(STEP_DOWN_MIN.toNanos(), 2 * group.electionTimeout().toNanos());
         return nowNanos - waitingSinceNanos < limitNanos
                 ? Action.APPEND_EMPTY_ENTRY

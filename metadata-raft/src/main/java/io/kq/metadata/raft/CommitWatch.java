@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies a {@link CommitProgress} to one Raft group, and measures how long its log has stood
- * still.
+ * Watches the leader of one Raft group for entries that stay uncommitted. It carries out the action
+ * that {@link CommitProgress} chooses, and measures how long no entry has been applied.
  */
 final class CommitWatch {
 
@@ -28,7 +28,10 @@ final class CommitWatch {
 
     private static final Duration STEP_DOWN_TIMEOUT = Duration.ofSeconds(5);
 
-    /** Entries have waited behind {@code appliedIndex} since then. It outlasts elections. */
+    /**
+     * Entries after {@code appliedIndex} have been waiting since {@code sinceNanos}. An election
+     * does not reset this.
+     */
     private record Stall(long appliedIndex, long sinceNanos) {}
 
     private final Supplier<RaftClientRequest> emptyWrites;
@@ -37,14 +40,19 @@ final class CommitWatch {
     private volatile @Nullable Stall stall;
 
     /**
-     * @param emptyWrites requests without content, each with a new call id
+     * Creates the watch of one group.
+     *
+     * @param emptyWrites supplies write requests without content, each with a new call id
      */
     CommitWatch(Supplier<RaftClientRequest> emptyWrites, Clock clock) {
         this.emptyWrites = emptyWrites;
         this.clock = clock;
     }
 
-    /** How long a leader has had entries and applied none. Any thread; takes no lock. */
+    /**
+     * Returns how long this leader has had pending entries without applying any. Empty if it is not
+     * the leader or is not waiting. Any thread may call it; it takes no lock.
+     */
     Optional<Duration> stalledFor(DivisionInfo info) {
         return Optional.ofNullable(stall)
                 .filter(
@@ -54,7 +62,10 @@ final class CommitWatch {
                 .map(seen -> Duration.ofNanos(clock.nanoTime() - seen.sinceNanos()));
     }
 
-    /** Called by one thread, which may have to wait for the group's lock. */
+    /**
+     * Checks the group's progress, and acts on a stall. Called by one thread, which may have to
+     * wait for the group's lock.
+     */
     void check(RaftServer.Division group) throws IOException {
         DivisionInfo info = group.getInfo();
         if (!info.getLifeCycleState().isRunning() || !info.isLeader()) {
@@ -75,7 +86,7 @@ final class CommitWatch {
             stall = new Stall(appliedIndex, nowNanos);
         }
         if (group.getRaftConf().getAllPeers().size() == 1) {
-            // It waits for its own disk, and has no successor.
+            // A single voter waits only for its own disk, and no other voter could take over.
             return;
         }
         switch (progress.observe(seen, nowNanos)) {
@@ -86,9 +97,9 @@ final class CommitWatch {
     }
 
     /**
-     * Writes to the log under the lock that Ratis appends under. A request would be rejected until
-     * the first entry of the term is committed, and that may be the one that is stuck. The entry is
-     * sent when the next heartbeat is due.
+     * Appends an empty entry directly to the log, under the lock that Ratis holds for appends. An
+     * ordinary write request would be rejected until the first entry of the term is committed, and
+     * that may be the one that is stuck. The entry is sent when the next heartbeat is due.
      */
     private void appendEmptyEntry(RaftServer.Division group, long term) throws IOException {
         TransactionContext entry = group.getStateMachine().startTransaction(emptyWrites.get());
@@ -109,7 +120,8 @@ final class CommitWatch {
                 seen.term(),
                 seen.commitIndex());
         RaftClientRequest ids = emptyWrites.get();
-        // Without a successor: a transfer would wait for one to acknowledge the whole log.
+        // No successor is named, which makes Ratis step down at once. A transfer to a successor
+        // would wait for it to acknowledge the whole log.
         var unused =
                 group.getRaftServer()
                         .transferLeadershipAsync(

@@ -17,16 +17,23 @@ final class ElectionBackoff {
     static final int FACTOR_MAX = 16;
 
     /**
-     * The limit while vote requests go unanswered and nobody is heard. A slow voter restarts its
-     * own timer with each pre-vote that it grants, so it only stands, and is heard, if they come
-     * less often.
+     * The limit on the factor while this voter's vote requests go unanswered and no other voter
+     * sends any. It is above 1 because a slow voter restarts its election timer with each pre-vote
+     * that it grants. That voter can only become a candidate, and so show that it is running, if
+     * pre-vote requests arrive less often.
      */
     static final int FACTOR_UNHEARD = 2;
 
-    /** In unextended timeouts: how long a leader must be in contact before the factor is reset. */
+    /**
+     * How long a leader must be in contact before the factor is reset, in election timeouts at
+     * factor 1.
+     */
     private static final int STABLE_TIMEOUTS = 3;
 
-    /** In extended timeouts: how long a sign that voters are running counts. */
+    /**
+     * How long a sign that other voters are running stays valid, in election timeouts at the
+     * current factor.
+     */
     private static final int EVIDENCE_TIMEOUTS = 3;
 
     /** What the voter is doing. */
@@ -48,7 +55,7 @@ final class ElectionBackoff {
 
     private int factor = 1;
 
-    /** From the loss of a leader until the next one is stable. */
+    /** True from the loss of a leader until the next one is stable. */
     private boolean electing;
 
     private long roundStartNanos;
@@ -68,7 +75,10 @@ final class ElectionBackoff {
         return factor;
     }
 
-    /** Whether a leader is stable, so that late heartbeats need not be told from prompt ones. */
+    /**
+     * Whether no election is in progress or recent. The caller then need not check whether
+     * heartbeats are late.
+     */
     boolean isSettled() {
         return !electing;
     }
@@ -77,7 +87,10 @@ final class ElectionBackoff {
         voteRequests.put(voter, nowNanos);
     }
 
-    /** Called at least once in each unextended timeout. */
+    /**
+     * Updates the factor from the voter's current state. Called at least once per election timeout
+     * at factor 1.
+     */
     void observe(State state, long currentTerm, int voterCount, long nowNanos) {
         if (electing && currentTerm > term) {
             // With pre-vote, a term only advances after a majority has answered.

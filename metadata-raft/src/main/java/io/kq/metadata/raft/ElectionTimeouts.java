@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Applies an {@link ElectionBackoff} to each Raft group of a server. Any thread.
  *
- * <p>Only Ratis' maximum timeout changes. It bounds a follower's wait and each round of votes, and
- * is the silence after which a leader steps down. The minimum sets the heartbeat interval, on which
- * voters that have not backed off rely.
+ * <p>The backoff multiplies only Ratis' maximum election timeout. That timeout limits a follower's
+ * wait and each round of votes, and a leader steps down if it hears from no majority for that long.
+ * The minimum stays unchanged because it sets the heartbeat interval, on which voters that have not
+ * backed off rely.
  */
 final class ElectionTimeouts {
 
@@ -31,14 +32,14 @@ final class ElectionTimeouts {
     private final RaftConfig config;
     private final Clock clock;
 
-    // Ratis has no way to change a running group's timeouts. Looked up at every start of a voter,
-    // so a version with other fields fails every test.
+    // Ratis has no API to change a running group's timeouts. The field is looked up whenever a
+    // voter starts, so tests fail at once if a new Ratis version renames it.
     private final Field timeoutMax = timeoutMaxField();
 
     /** Each value is guarded by its own lock. */
     private final Map<RaftGroupId, ElectionBackoff> groups = new ConcurrentHashMap<>();
 
-    /** What Ratis was last given. Only {@link #adapt} uses it. */
+    /** The factor that was last applied to each group. Only {@link #adapt} uses it. */
     private final Map<RaftGroupId, Integer> applied = new HashMap<>();
 
     ElectionTimeouts(RaftConfig config, Clock clock) {
@@ -57,7 +58,10 @@ final class ElectionTimeouts {
         }
     }
 
-    /** The longest round of any group that has backed off; zero if none has. */
+    /**
+     * Returns the longest extended election timeout of any group, or zero if no group has backed
+     * off.
+     */
     Duration backedOffRound() {
         int factor = largestFactor();
         return factor == 1 ? Duration.ZERO : config.electionTimeoutMax().multipliedBy(factor);
@@ -83,7 +87,9 @@ final class ElectionTimeouts {
         }
     }
 
-    /** Looks at every group. Called by one thread, once in each shortest election timeout. */
+    /**
+     * Updates the timeout of every group. Called by one thread, once per minimum election timeout.
+     */
     void adapt(RaftServer server) {
         for (RaftGroupId id : server.getGroupIds()) {
             try {
@@ -113,7 +119,8 @@ final class ElectionTimeouts {
         if (factor != before) {
             applied.put(id, factor);
             Duration max = config.electionTimeoutMax().multipliedBy(factor);
-            // A voter that is cut off takes the first step again and again.
+            // Small factors are not logged, because a voter that is cut off alternates between them
+            // indefinitely.
             if (Math.max(factor, before) > ElectionBackoff.FACTOR_UNHEARD) {
                 LOG.info(
                         "Changed the longest election timeout group={} timeoutMs={}",

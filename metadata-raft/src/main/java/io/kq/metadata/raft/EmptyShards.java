@@ -10,8 +10,8 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * Hides the shards that have no voter set on disk from Ratis until they are opened with their
- * initial voters. Blocking.
+ * Hides the directories of coordination shards that have no voter set on disk from Ratis until they
+ * are opened with their initial voters. Blocking.
  *
  * <p>Ratis stores a group's voters with its first entry, and starts every directory that it finds
  * with the voters stored there. An initial voter that restarted before that entry would neither

@@ -35,8 +35,9 @@ final class FollowerAppends {
             RatisMethods.find("ServerState", "setRaftConf", RaftConfiguration.class);
 
     /**
-     * Two streams can overlap after a reconnect or an election. Ratis then fails the second append
-     * ("Already running a method"), and that follower never stands for election again.
+     * One lock per group, which serializes its appends. Two streams can overlap after a reconnect
+     * or an election. Ratis then fails the second append ("Already running a method"), and that
+     * follower never stands for election again.
      */
     private final Map<RaftGroupId, Object> locks = new ConcurrentHashMap<>();
 
@@ -54,9 +55,9 @@ final class FollowerAppends {
     }
 
     /**
-     * Appends a request.
+     * Passes a request to Ratis, corrected where necessary.
      *
-     * @param ratis returns once the entries are in the log, synced or not
+     * @param ratis Ratis' handler, which returns once the entries are in the log, synced or not
      */
     void append(AppendEntriesRequestProto received, Consumer<AppendEntriesRequestProto> ratis) {
         Optional<RaftServer.Division> found = division(received.getServerRequest());
@@ -93,15 +94,20 @@ final class FollowerAppends {
                 && leaders.isStalled(sender);
     }
 
-    /** A stream of appends has ended, whose last request had this header and term. */
+    /**
+     * Reports that a stream of appends has ended, which may mean that the leader has died. The
+     * header and term are those of its last request.
+     */
     void onStreamEnded(RaftRpcRequestProto header, long leaderTerm) {
         RaftPeerId sender = RaftPeerId.valueOf(header.getRequestorId());
         division(header).ifPresent(group -> leaders.onStreamEnded(group, sender, leaderTerm));
     }
 
     /**
-     * A request without a previous entry verifies only its own entries. Ratis would commit one
-     * more, even of a deposed leader, and then reject the entry that has to replace it.
+     * Caps the commit index of a request that has no previous entry at the request's last entry,
+     * because such a request proves nothing about other entries of the follower's log. Ratis would
+     * otherwise commit one more entry, even one from a deposed leader, and then reject the entry
+     * that has to replace it.
      */
     private static AppendEntriesRequestProto withVerifiedCommit(AppendEntriesRequestProto request) {
         int count = request.getEntriesCount();
@@ -113,6 +119,7 @@ final class FollowerAppends {
     }
 
     /**
+     * Marks a request to a joining follower as initializing until its log names it as a voter.
      * Ratis starts a joining follower's election timer when the leader says that it has caught up,
      * which can be before its log names it as a voter. If the timer then fires, Ratis takes the
      * follower for a removed voter and closes its group for good.
@@ -153,9 +160,9 @@ final class FollowerAppends {
     }
 
     /**
-     * The newest configuration in the log applies. Ratis forgets those of an append that truncates
-     * the log, and those after an append that it receives twice. The voter would then refuse its
-     * vote to a new voter.
+     * Makes the configuration entry at {@code index} the current one if it is newer, as Raft
+     * requires. Ratis forgets the configurations of an append that truncates the log, and those
+     * after an append that it receives twice. The voter would then refuse its vote to a new voter.
      */
     private void restoreConfiguration(RaftServer.Division group, long index) {
         if (index <= group.getRaftConf().getLogEntryIndex()) {

@@ -78,7 +78,7 @@ record GroupDirectory(Path root) {
         return root.resolve("tmp");
     }
 
-    /** In the order of the log. */
+    /** Returns the segment files in log order. */
     List<Segment> segments() throws IOException {
         return list(log()).stream()
                 .flatMap(file -> segment(file).stream())
@@ -124,7 +124,7 @@ record GroupDirectory(Path root) {
         DurableFile.syncDirectory(directory);
     }
 
-    /** Empty if the directory does not exist. */
+    /** Lists a directory in name order. The list is empty if the directory does not exist. */
     static List<Path> list(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return List.of();

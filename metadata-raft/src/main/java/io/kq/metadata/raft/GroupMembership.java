@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 /**
  * The newest configuration of one Raft group in this node's log, committed or not.
  *
- * @param voters empty: this node has not received a configuration of the group yet
+ * @param voters empty if this node has not received a configuration of the group yet
  * @param previous the voters before the change, during joint consensus; otherwise empty
  * @param committedBy ids of the voters that are known to have committed this configuration
  */
 public record GroupMembership(List<Voter> voters, List<Voter> previous, Set<Integer> committedBy) {
 
-    /** Of a group that is not open on this node. */
+    /** The membership of a group that is not open on this node. */
     public static final GroupMembership UNKNOWN =
             new GroupMembership(List.of(), List.of(), Set.of());
 
@@ -25,7 +25,10 @@ public record GroupMembership(List<Voter> voters, List<Voter> previous, Set<Inte
         committedBy = Set.copyOf(committedBy);
     }
 
-    /** Whether both have the same voters by node id and directory id, at whatever addresses. */
+    /**
+     * Whether both collections have the same voters by node id and directory id. Addresses are
+     * ignored.
+     */
     public static boolean sameVoters(Collection<Voter> some, Collection<Voter> others) {
         return names(some).equals(names(others));
     }

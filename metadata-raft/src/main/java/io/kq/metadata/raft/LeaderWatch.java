@@ -35,16 +35,20 @@ import org.slf4j.LoggerFactory;
  * appends has ended, and its Raft port refuses connections. The same goes for a leader that has
  * reported a stalled disk. Any thread.
  *
- * <p>The follower forgets the leader, so that it grants pre-votes, and stands when its {@link
- * Succession} says so. It begins with a pre-vote, which the leader and every follower that still
- * has that leader reject. A follower that is mistaken therefore deposes nobody, and follows again
- * with the next heartbeat.
+ * <p>The follower forgets the leader, so that it grants pre-votes, and becomes a candidate when its
+ * turn comes; {@link Succession} gives the followers different turns so that they do not split the
+ * vote. It begins with a pre-vote, which the leader and every follower that still has that leader
+ * reject. A follower that is mistaken therefore deposes nobody, and follows again with the next
+ * heartbeat.
  */
 final class LeaderWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatch.class);
 
-    /** A killed process may close its streams before its port. */
+    /**
+     * The delays between repeated probes. One probe is not enough, because a killed process may
+     * close its streams before its port.
+     */
     private static final Backoff PROBE_BACKOFF = Backoff.ofMillis(5, 3_600_000);
 
     private static final int TURNS_PER_ELECTION_TIMEOUT = 5;
@@ -65,7 +69,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private enum ProbeResult {
         REFUSED,
-        /** Also if the connection was reset at once. */
+        /** The connection was accepted, even if it was reset at once. */
         ACCEPTED,
         UNANSWERED
     }
@@ -119,7 +123,10 @@ final class LeaderWatch implements AutoCloseable {
                 && leader.equals(info.getLeaderId());
     }
 
-    /** Ratis closes the group of a candidate that its log does not name as a voter. */
+    /**
+     * Whether the group is running and its configuration names this node as a voter. Only then may
+     * the node start an election, because Ratis closes the group of any other candidate.
+     */
     private static boolean isRunningVoter(RaftServer.Division group) {
         return group.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING
                 && group.getRaftConf().getCurrentPeers().stream()
@@ -221,7 +228,7 @@ final class LeaderWatch implements AutoCloseable {
         }
     }
 
-    /** Does not interrupt: the thread may be inside Ratis. */
+    /** Stops the thread without interrupting it, because it may be inside Ratis. */
     @Override
     public void close() {
         thread.shutdown();

@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to each flush of a group's log what Ratis leaves out: it syncs the directory before the
- * first entry of a new segment is acknowledged, and it advances the {@link SyncPoint}. Ratis calls
- * {@link #flush} on its log worker just before it syncs the segment. Any thread.
+ * first entry of a new segment is acknowledged, and it advances the {@link SyncPoint}, a file that
+ * records how far the open segment is synced. Ratis calls {@link #flush} on its log worker just
+ * before it syncs the segment. Any thread.
  */
 final class LogSync implements StateMachine.DataApi, Closeable {
 
     /**
      * The segment whose directory entry is durable.
      *
-     * @param pin keeps the inode from being reused by a new segment of the same name
+     * @param pin an open stream on the file, which keeps the inode from being reused by a new
+     *     segment of the same name
      */
     private record DurableSegment(Segment segment, InputStream pin, @Nullable Object fileKey) {}
 
@@ -36,7 +38,10 @@ final class LogSync implements StateMachine.DataApi, Closeable {
     /** The last entry of the previous flush, which is complete when the next one begins. */
     private long flushedIndex;
 
-    /** The known segment is about to lose entries: no sync point is written for it. */
+    /**
+     * Whether {@link #durableSegment} is about to be truncated. No sync point is written for it
+     * then.
+     */
     private boolean truncating;
 
     private boolean closed;
@@ -49,8 +54,8 @@ final class LogSync implements StateMachine.DataApi, Closeable {
     @Override
     public synchronized CompletableFuture<Void> flush(long logIndex) {
         if (closed) {
-            // The log worker outlives the state machine by a moment; nothing may be acknowledged
-            // that is not durable.
+            // Ratis' log worker may flush once more after the state machine is closed. The
+            // directory is still synced, because the entries may be acknowledged.
             return attempt(() -> DurableFile.syncDirectory(group.log()));
         }
         return attempt(
@@ -66,7 +71,10 @@ final class LogSync implements StateMachine.DataApi, Closeable {
                 });
     }
 
-    /** Called before the truncation is queued. It always closes or deletes the open segment. */
+    /**
+     * Clears the sync point. Ratis calls this before it queues the truncation, which always closes
+     * or deletes the open segment.
+     */
     @Override
     public synchronized CompletableFuture<Void> truncate(long logIndex) {
         truncating = true;
@@ -129,7 +137,10 @@ final class LogSync implements StateMachine.DataApi, Closeable {
         void run() throws IOException;
     }
 
-    /** A failure fails the log task, as an error of the segment itself would. */
+    /**
+     * Runs a step and returns its outcome as a future. A failed future fails Ratis' log task, as an
+     * I/O error on the segment would.
+     */
     private static CompletableFuture<Void> attempt(Step step) {
         try {
             step.run();

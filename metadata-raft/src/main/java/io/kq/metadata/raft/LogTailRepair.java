@@ -9,14 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Truncates what a power cut left of an unsynced write to the open segment of a Raft log. The
- * sectors of that write reach the disk in any order, and the others keep their preallocated zeros;
- * Ratis takes that for damage and refuses to start. The entries were never acknowledged, so
+ * Truncates a torn write, which a power cut can leave at the end of the open segment of a Raft log.
+ * The sectors of that write reach the disk in any order, and the others keep their preallocated
+ * zeros; Ratis takes that for damage and refuses to start. The entries were never acknowledged, so
  * truncating them loses nothing.
  *
- * <p>A tail counts as torn only if it begins after the {@link SyncPoint} and its first bad entry
- * lacks a sector. Without a sync point it must be zeros to the end. Anything else stays as it is,
- * and the voter does not start. Blocking; before Ratis starts.
+ * <p>A tail counts as torn only if it begins after the {@link SyncPoint} (the last entry that is
+ * known to be synced) and its first bad entry lacks a sector. Without a sync point it must be zeros
+ * to the end. Anything else stays as it is, and the voter does not start. It blocks, and runs
+ * before Ratis starts.
  */
 final class LogTailRepair {
 
@@ -69,7 +70,10 @@ final class LogTailRepair {
                         + " accepts the loss of entries at the end of the log");
     }
 
-    /** Whether a sector that holds part of the frame is zeros from the frame's start on. */
+    /**
+     * Whether any sector of the entry's frame was never written: from the frame's start on, it has
+     * only zeros.
+     */
     private static boolean lacksASector(Segment segment, long frameStart, long frameEnd)
             throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(segment.file().toFile(), "r")) {

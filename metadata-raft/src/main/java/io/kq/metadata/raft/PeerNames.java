@@ -15,10 +15,13 @@ import org.apache.ratis.thirdparty.io.grpc.internal.DnsNameResolverProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Ratis dial voters whose names gRPC's DNS resolver rejects ({@link
- * HostNames#isRejectedByUri}), and leaves all other names to that resolver. Ratis builds its own
- * channels with a relocated copy of gRPC, which finds this class through {@code META-INF/services}
- * and cannot share types with {@code LenientNames}.
+ * A gRPC name resolver that lets Ratis connect to voters whose host names the standard DNS resolver
+ * rejects because they are not valid in a URI ({@link HostNames#isRejectedByUri}). All other names
+ * go to the standard resolver.
+ *
+ * <p>{@code LenientNames} does the same for kq's own channels. It cannot be reused here, because
+ * Ratis builds its channels with a shaded copy of gRPC, whose types differ. That copy finds this
+ * class through {@code META-INF/services}.
  */
 public final class PeerNames extends NameResolverProvider {
 
@@ -48,7 +51,10 @@ public final class PeerNames extends NameResolverProvider {
                 : standard.newNameResolver(target, args);
     }
 
-    /** gRPC calls {@link #refresh} again, with backoff, after an error. */
+    /**
+     * Resolves one host name. It needs no retry of its own, because gRPC calls {@link #refresh}
+     * again, with backoff, after an error.
+     */
     private static final class Resolver extends NameResolver {
 
         private final String authority;

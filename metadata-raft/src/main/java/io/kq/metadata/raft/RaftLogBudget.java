@@ -12,10 +12,16 @@ import io.kq.runtime.heap.HeapShare;
  */
 record RaftLogBudget(long segmentBytes, int snapshotEntries) {
 
-    /** Half of a group's share holds two segments; decoded entries take twice their file size. */
+    /**
+     * A group's share of the heap divided by its segment size. Half of the share holds two
+     * segments, and decoded entries take twice their file size.
+     */
     private static final int SHARE_PER_SEGMENT = 8;
 
-    /** The other half holds the index, 160 bytes an entry, of two snapshot intervals. */
+    /**
+     * The bytes of a group's share that each entry of a snapshot interval needs. The other half of
+     * the share holds the index, at 160 bytes per entry, for two snapshot intervals.
+     */
     private static final int SHARE_PER_ENTRY = 2 * 160 * 2;
 
     private static final long SEGMENT_BYTES_MIN = 64 << 10;

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where a Ratis server dials the other voters. The addresses in its logs are only defaults: a voter
- * can move, and Ratis cannot commit a new address without reaching the voters first. Any thread.
+ * Keeps the addresses at which a Ratis server connects to the other voters. They override the
+ * addresses in the Raft logs: a voter can move, and Ratis cannot commit its new address without
+ * reaching the voters first. Thread-safe.
  */
 final class RaftPeers {
 
@@ -69,7 +70,7 @@ final class RaftPeers {
      * Ratis version with other fields fails every test.
      */
 
-    /** Returns whether the address was a different one. */
+    /** Replaces the peer's address in Ratis, and returns whether it has changed. */
     private boolean replaceAddress(RaftPeer peer) {
         boolean[] replaced = {false};
         // Atomic with respect to a reconnect, which removes the entry and copies its peer.

@@ -137,7 +137,10 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
             }
         }
 
-        /** Only on a call whose requests are appends. */
+        /**
+         * Passes an append to Ratis. The cast is safe because this call has just received an
+         * append.
+         */
         @SuppressWarnings("unchecked")
         private void forward(AppendEntriesRequestProto append) {
             super.onMessage((Q) append);
@@ -206,7 +209,10 @@ final class RaftPortGuard implements GrpcServices.Customizer, ServerInterceptor 
                 : Optional.empty();
     }
 
-    /** Checked for each call, because a certificate can expire while its connection is open. */
+    /**
+     * Whether the caller has a valid node certificate, or the port is plaintext. This is checked
+     * for each call, because a certificate can expire while its connection is open.
+     */
     private boolean isNode(@Nullable SSLSession session) {
         if (tls.isEmpty()
                 || tls.get().isNode(Objects.requireNonNull(session, "TLS has a session"))) {

@@ -41,17 +41,17 @@ final class RaftPortTls {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPortTls.class);
 
     /**
-     * A resumed session has the certificate of the original handshake, and Ratis has one client
-     * session cache for its whole life, so no session may be resumed. A short timeout does not
-     * prevent it: the JDK accepts a ticket of any age. But it issues none if the timeout exceeds
-     * the seven days that TLS 1.3 allows.
+     * A session timeout that disables TLS session tickets. A resumed session has the certificate of
+     * the original handshake, and Ratis has one client session cache for its whole life, so no
+     * session may be resumed. A short timeout does not prevent it: the JDK accepts a ticket of any
+     * age. But it issues none if the timeout exceeds the seven days that TLS 1.3 allows.
      */
     private static final Duration TIMEOUT_WITHOUT_TICKETS = Duration.ofDays(8);
 
     private final TlsCredentials credentials;
     private final ChannelGroup accepted = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
 
-    /** As of the last {@link #takeRenewal}. */
+    /** This node's certificate chain as of the last {@link #takeRenewal}. */
     private List<X509Certificate> ownChain;
 
     RaftPortTls(TlsCredentials credentials) {
@@ -59,7 +59,10 @@ final class RaftPortTls {
         this.ownChain = currentChain();
     }
 
-    /** For the connections that Ratis opens. Its default, BoringSSL, has no EdDSA keys. */
+    /**
+     * Returns the TLS config for the connections that Ratis opens. It uses the JDK's provider,
+     * because the default, BoringSSL, does not support EdDSA keys.
+     */
     GrpcTlsConfig forRatis() {
         return GrpcTlsConfig.newBuilder()
                 .setKeyManager(credentials.keyManager())
@@ -102,7 +105,10 @@ final class RaftPortTls {
         };
     }
 
-    /** By the JDK's provider: BoringSSL ignores the session timeout for TLS 1.3. */
+    /**
+     * Builds the server's context with the JDK's provider, because BoringSSL ignores the session
+     * timeout for TLS 1.3.
+     */
     SslContext serverContext() {
         try {
             return GrpcSslContexts.configure(
@@ -141,13 +147,16 @@ final class RaftPortTls {
                         "Closing a Raft connection whose certificate is expired or untrusted"
                                 + " peer={}",
                         connection.remoteAddress());
-                // Below HTTP/2, which would wait for the streams to end.
+                // Close the socket directly, because closing the HTTP/2 channel would wait for the
+                // streams to end.
                 var unused = socket.close();
             }
         }
     }
 
-    /** Whether this node's certificate has changed since the last call. One thread. */
+    /**
+     * Whether this node's certificate has changed since the last call. Only one thread may call it.
+     */
     boolean takeRenewal() {
         List<X509Certificate> before = ownChain;
         ownChain = currentChain();

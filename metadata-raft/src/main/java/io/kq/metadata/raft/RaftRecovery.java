@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a voter's Raft directory from what a crash may leave to a state that Ratis can open within
- * its share of the heap. Blocking; before Ratis starts.
+ * Repairs a voter's Raft directory after a crash, and splits oversized segments, so that Ratis can
+ * open the logs within its share of the heap. It blocks, and runs before Ratis starts.
  */
 final class RaftRecovery {
 
@@ -46,8 +46,9 @@ final class RaftRecovery {
     }
 
     /**
-     * Ratis installs a snapshot by renaming {@code sm} to {@code sm.tmp<time>} and then the
-     * received directory to {@code sm}. Between the two the group has no snapshot.
+     * Rolls back an interrupted snapshot installation. Ratis installs a snapshot by renaming {@code
+     * sm} to {@code sm.tmp<time>} and then the received directory to {@code sm}. Between the two
+     * the group has no snapshot.
      */
     private static void recoverSnapshotInstall(GroupDirectory group) throws IOException {
         String prefix = group.snapshots().getFileName() + ".tmp";
@@ -72,8 +73,9 @@ final class RaftRecovery {
     }
 
     /**
-     * A purge deletes segments without a sync, so any of them may survive a crash. Ratis accepts no
-     * gap, neither between segments nor between the log and the snapshot.
+     * Deletes the segments that an interrupted purge has left. A purge deletes segments without a
+     * sync, so any of them may survive a crash. Ratis accepts no gap, neither between segments nor
+     * between the log and the snapshot.
      */
     private static void finishPurge(GroupDirectory group) throws IOException {
         Optional<Snapshot> snapshot = group.newestSnapshot();
@@ -94,7 +96,10 @@ final class RaftRecovery {
         }
     }
 
-    /** The segments before the last gap that the snapshot covers. */
+    /**
+     * Returns how many leading segments must be deleted: those before the last gap in the log that
+     * the snapshot covers.
+     */
     private static int obsoleteCount(List<Segment> segments, long snapshotIndex)
             throws IOException {
         if (lastIndex(segments.get(segments.size() - 1)) < snapshotIndex) {
@@ -109,7 +114,10 @@ final class RaftRecovery {
         return 0;
     }
 
-    /** {@link Long#MAX_VALUE} for an open segment that is damaged: where it ends is not known. */
+    /**
+     * Returns the index of the segment's last entry, or {@link Long#MAX_VALUE} for a damaged open
+     * segment, whose end is unknown.
+     */
     static long lastIndex(Segment segment) throws IOException {
         if (!segment.isOpen()) {
             return segment.lastIndex();
@@ -127,7 +135,8 @@ final class RaftRecovery {
     }
 
     /**
-     * Ratis counts all that it finds as synced, also what a killed process left in the page cache.
+     * Syncs the open segment and records its sync point. Ratis assumes that every entry it finds is
+     * durable, but a killed process may have left some only in the page cache.
      */
     private static void syncOpenSegment(GroupDirectory group) throws IOException {
         Optional<Segment> open = group.openSegment();

@@ -60,28 +60,38 @@ final class RaftSettings {
         Rpc.setTimeoutMin(properties, millis(min));
         Rpc.setTimeoutMax(properties, millis(max));
         firstElection(properties, config, 1);
-        // The transport reads it once, as the deadline of a vote request. The end of its round
-        // cancels the request, so it only must not be shorter than any round.
+        // The transport reads this once, as the deadline of vote requests. The end of an election
+        // round cancels a request anyway, so the deadline only has to cover the longest round.
         Rpc.setRequestTimeout(properties, millis(max.multipliedBy(ElectionBackoff.FACTOR_MAX)));
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         // How long a leader that lost its majority waits before it starts an election.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(max.multipliedBy(3)));
         // A follower whose timer fires later than this waits another whole timeout. With the
-        // default of 300 ms a starved voter rarely stands. Pre-vote makes a needless try harmless.
+        // default of 300 ms a voter that is short of CPU would rarely start an election. Pre-vote
+        // makes a needless try harmless.
         RaftServerConfigKeys.setSleepDeviationThreshold(properties, millis(max.multipliedBy(3)));
         RaftServerConfigKeys.Notification.setNoLeaderTimeout(
                 properties, millis(Duration.ofSeconds(10)));
-        // In-JVM submitters never acknowledge replies: entries stay in the cache that long.
+        // Submitters in this JVM never acknowledge replies, so each reply stays in the cache until
+        // it expires.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, millis(Duration.ofSeconds(10)));
     }
 
-    /** Called once the server is built: each new leader reads the request timeout for appends. */
+    /**
+     * Sets the request timeout for appends, which each new leader reads. Call it after the server
+     * is built, when the transport has already read the same setting for vote requests.
+     */
     static void appendTimeout(RaftProperties properties) {
         Rpc.setRequestTimeout(properties, millis(Duration.ofSeconds(3)));
     }
 
-    /** For groups that have known no leader since they started. Ratis reads it for every round. */
+    /**
+     * Sets the election timeouts of groups that have known no leader since they started. Ratis
+     * reads them for every round.
+     *
+     * @param factor the election backoff, which multiplies the maximum timeout
+     */
     static void firstElection(RaftProperties properties, RaftConfig config, int factor) {
         // A single voter has nobody to wait for.
         boolean singleVoter = config.voters().size() == 1;
@@ -100,15 +110,16 @@ final class RaftSettings {
         Log.setLogMetadataEnabled(properties, false);
         Log.setAppendEntriesComposeEnabled(properties, false);
         Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(budget.segmentBytes()));
-        // A file that grows costs milliseconds for each sync. But every term begins a segment,
-        // and a new leader is not ready before its zeros are synced on a majority.
+        // Preallocation saves milliseconds on each sync. It is kept small because every term begins
+        // a new segment, and a new leader is not ready before a majority has synced the
+        // preallocated zeros.
         Log.setPreallocatedSize(
                 properties, SizeInBytes.valueOf(Math.min(1 << 20, budget.segmentBytes())));
         // Closed segments stay cached only while they are being applied or sent to a follower.
         Log.setSegmentCacheNumMax(properties, 0);
         Log.setWriteBufferSize(properties, SizeInBytes.valueOf(ENTRY_MAX.getSize() + (64 << 10)));
         Log.Appender.setBufferByteLimit(properties, ENTRY_MAX);
-        // For requests without entries only: see RewindingAppender.
+        // RewindingAppender applies this wait only to requests without entries.
         Log.Appender.setWaitTimeMin(properties, TimeDuration.ONE_MILLISECOND);
         // The default makes a voter that comes back wait for up to five seconds.
         Log.Appender.setRetryPolicy(properties, "1ms,10, 100ms,50, 500ms,1000");
@@ -119,7 +130,8 @@ final class RaftSettings {
         Log.setCorruptionPolicy(properties, Log.CorruptionPolicy.EXCEPTION);
         // A voter that is down does not keep the others' logs from being purged.
         Log.setPurgeUptoSnapshotIndex(properties, true);
-        // Both count entries, whatever their size. RatisStateMachine decides what is retained.
+        // Both settings count entries regardless of their size, so they are neutralized, and
+        // RatisStateMachine decides what is retained.
         Log.setPurgePreservationLogNum(properties, 0);
         Log.setPurgeGap(properties, 1);
     }

@@ -8,8 +8,8 @@ import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.TimeoutTimer;
 
 /**
- * What Ratis leaves in a JVM after its last server has closed: timer threads and a system property.
- * That matters only where the JVM outlives its nodes. Create it before the first server.
+ * Cleans up what Ratis leaves in a JVM after its last server has closed: timer threads and a system
+ * property. That matters only where the JVM outlives its nodes. Create it before the first server.
  */
 public final class RatisGlobals {
 
@@ -19,7 +19,10 @@ public final class RatisGlobals {
 
     private final boolean propertyWasSet = System.getProperty(PROPERTY) != null;
 
-    /** Removes both. No server may be running; one that starts later gets new timers. */
+    /**
+     * Removes the timer threads and the property. No server may be running; one that starts later
+     * gets new timers.
+     */
     public void release() {
         if (!propertyWasSet) {
             System.clearProperty(PROPERTY);

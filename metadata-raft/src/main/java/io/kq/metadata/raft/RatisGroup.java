@@ -109,7 +109,10 @@ public final class RatisGroup {
         var unused = write(Message.EMPTY);
     }
 
-    /** Called every {@link CommitWatch#INTERVAL}, by one thread. */
+    /**
+     * Checks for entries that stay uncommitted. One thread calls it every {@link
+     * CommitWatch#INTERVAL}.
+     */
     void checkCommits() {
         try {
             commits.check(server.getDivision(groupId));
@@ -118,7 +121,10 @@ public final class RatisGroup {
         }
     }
 
-    /** See {@link CommitWatch#stalledFor}. */
+    /**
+     * Returns how long this leader has had pending entries without applying any. Empty if it is not
+     * the leader or is not waiting.
+     */
     Optional<Duration> stalledFor() {
         try {
             return commits.stalledFor(info());
@@ -140,7 +146,8 @@ public final class RatisGroup {
 
     private CompletableFuture<RaftClientReply> write(Message message) {
         try {
-            // The server would hand the request to a pool thread, and block this one meanwhile.
+            // Submit to the group directly. The server's own method would hand the request to a
+            // pool thread, and block this one meanwhile.
             return ((RaftClientAsynchronousProtocol) server.getDivision(groupId))
                     .submitClientRequestAsync(writeRequest(message));
         } catch (IOException | RuntimeException e) {

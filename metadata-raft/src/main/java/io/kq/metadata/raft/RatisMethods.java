@@ -4,8 +4,8 @@ import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Methods of Ratis' server that are not public. They are looked up at every start of a voter, so a
- * version with other methods fails every test.
+ * Finds and calls non-public methods of Ratis' server by reflection. They are looked up whenever a
+ * voter starts, so tests fail at once if a new Ratis version changes them.
  */
 final class RatisMethods {
 

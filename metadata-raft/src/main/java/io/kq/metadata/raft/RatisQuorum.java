@@ -263,7 +263,8 @@ public final class RatisQuorum implements AutoCloseable {
         leaders.attach(quorum.peers);
         SharedConnection.attach(server);
         try {
-            // Before the first dial: in a copied cluster the logs have the original's addresses.
+            // This must precede the first connection: in a cluster whose disks were copied from
+            // another, the logs have the original cluster's addresses.
             quorum.peers.locate(member.addresses());
             server.start();
         } catch (ExitUtils.ExitException portTaken) {
@@ -339,7 +340,10 @@ public final class RatisQuorum implements AutoCloseable {
         return electionBackoff() > ElectionBackoff.FACTOR_UNHEARD;
     }
 
-    /** The group that this node leads and that has been unable to apply an entry for longest. */
+    /**
+     * Among the groups that this node leads, returns the one that has waited longest to apply an
+     * entry, with that time. Empty if none is waiting.
+     */
     public Optional<WorkAge> oldestCommit() {
         List<WorkAge> ages = new ArrayList<>();
         metadata.stalledFor().ifPresent(age -> ages.add(new WorkAge("metadata", age)));

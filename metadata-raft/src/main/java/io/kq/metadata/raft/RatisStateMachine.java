@@ -169,7 +169,8 @@ final class RatisStateMachine extends BaseStateMachine {
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
-            // The only call between the rename that installs a snapshot and the purge of the log.
+            // This is the only callback between the rename that installs a snapshot and the purge
+            // of the log, so the rename is synced here.
             sync("installed snapshot", group -> DurableFile.syncDirectory(group.root()));
         }
         return snapshots.isAnyDurable() ? storage.getLatestSnapshot() : null;
@@ -244,8 +245,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * The log is purged up to the snapshot before the new one, so a follower that lags by less than
-     * one interval catches up from the log.
+     * Starts a snapshot if one is due. The log is purged up to the snapshot before the new one, so
+     * a follower that lags by less than one interval catches up from the log.
      */
     private void snapshotIfDue(LogEntryProto applied) {
         bytesSinceSnapshot += applied.getSerializedSize();
@@ -276,7 +277,10 @@ final class RatisStateMachine extends BaseStateMachine {
         }
     }
 
-    /** Ratis does not wait for its own purge, and drops it if the log closes first. */
+    /**
+     * Purges the log and waits for that. Ratis does not wait for its own purge, and drops it if the
+     * log closes first.
+     */
     private void purgeBeforeStop(long index) {
         try {
             purge(index).get(PURGE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -367,8 +371,8 @@ final class RatisStateMachine extends BaseStateMachine {
     }
 
     /**
-     * For callbacks that cannot throw an IOException. A failure is fatal, because Ratis must not
-     * continue as if the data were durable.
+     * Runs a sync inside a Ratis callback that cannot throw an IOException. A failure is fatal,
+     * because Ratis must not continue as if the data were durable.
      */
     private void sync(String what, Sync sync) {
         try {

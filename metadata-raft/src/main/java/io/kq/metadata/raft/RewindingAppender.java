@@ -18,28 +18,45 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates a leader's log to one follower, from where that follower says its log ends. Ratis' own
- * appender does not go below the entries that the follower has acknowledged, so a voter restored
- * from an older copy would reject every append until the next election.
+ * Replicates a Raft leader's log to one follower. It changes Ratis' gRPC appender in two ways.
  *
- * <p>The match index stays: the entries that it counted for are committed either way, and the
- * follower acknowledges no later entry before it has them again.
+ * <p>First, it rewinds to where the follower says that its log ends, even below entries that the
+ * follower has acknowledged. Ratis never does, so a voter whose disk was restored from an older
+ * copy would reject every append until the next election. The follower's match index is not
+ * lowered. That is safe because the entries that it helped to commit stay committed, and the
+ * follower cannot acknowledge a later entry before it has them again.
  *
- * <p>It also decides when to send: at once, where Ratis' appender keeps all requests a millisecond
- * apart, or as {@link AppendPacing} says.
+ * <p>Second, it decides when entries are sent. Ratis keeps all requests a millisecond apart,
+ * whereas this class sends entries at once. The exception is a coordination shard's follower that
+ * is not needed for the majority, whose entries {@link AppendPacing} delays so that they are sent
+ * in batches.
  */
 final class RewindingAppender extends GrpcLogAppender {
 
     private final AppenderSignal signal = new AppenderSignal(getFollowerId());
+
+    /**
+     * Whether {@link AppendPacing} applies. It does not to the metadata group, whose followers
+     * serve reads and must stay current.
+     */
     private final boolean paced;
 
-    /** The thread waits for the end of a delay, so new entries need not wake it. */
+    /**
+     * Whether the appender's thread is waiting out a pacing delay, so that new entries need not
+     * wake it.
+     */
     private volatile boolean delaying;
 
-    /** Whether the last request has entries. The appender's thread. */
+    /**
+     * Whether the last request had entries, and so was not a heartbeat. Used only on the appender's
+     * thread.
+     */
     private boolean sendsEntries;
 
-    /** When entries next carry the commit index. The appender's thread. */
+    /**
+     * The earliest time at which a request with entries carries the current commit index again.
+     * Used only on the appender's thread.
+     */
     private long commitDueNanos = Clock.system().nanoTime();
 
     private RewindingAppender(RaftServer.Division server, LeaderState leader, FollowerInfo to) {
@@ -54,7 +71,10 @@ final class RewindingAppender extends GrpcLogAppender {
         return signal;
     }
 
-    /** Ratis also calls this for every response and commit, when there is nothing to send. */
+    /**
+     * Wakes the appender's thread only if it has something to send now. Ratis also calls this after
+     * every response and commit, when there is usually nothing.
+     */
     @Override
     public void notifyLogAppender() {
         if (!isRunning() || (shouldSendAppendEntries() && !(delaying && delayMillis() > 0))) {
@@ -64,7 +84,8 @@ final class RewindingAppender extends GrpcLogAppender {
 
     @Override
     public long getWaitTimeMs() {
-        // Cleared first: an entry that is appended from here on is either seen below or signalled.
+        // Clear the flag before looking for entries. An entry that is appended from here on is then
+        // either seen below or wakes the thread.
         delaying = false;
         long delay = delayMillis();
         if (delay == 0 || !hasAppendEntries()) {
@@ -86,8 +107,10 @@ final class RewindingAppender extends GrpcLogAppender {
     }
 
     /**
-     * A follower that is told of each commit wakes a thread to apply one entry. Nobody waits for
-     * that, and a commit index that is too low is always safe. Heartbeats carry the current one.
+     * Withholds the current commit index from a request, except once per {@link
+     * AppendPacing#COMMIT_INTERVAL}. Each new commit index makes the follower wake a thread to
+     * apply entries, although no client waits for a shard's follower. A commit index that is too
+     * low is always safe, and heartbeats carry the current one.
      */
     private AppendEntriesRequestProto withPacedCommit(AppendEntriesRequestProto request) {
         long nowNanos = Clock.system().nanoTime();
@@ -102,7 +125,11 @@ final class RewindingAppender extends GrpcLogAppender {
                 .build();
     }
 
-    /** Heartbeats stay apart: while a follower's disk stalls, each response causes the next one. */
+    /**
+     * Skips Ratis' minimum wait after a request with entries. The wait stays for heartbeats: while
+     * a follower's disk stalls, each response triggers the next heartbeat, which would otherwise be
+     * a busy loop.
+     */
     @Override
     protected TimeDuration getRemainingWaitTime() {
         return sendsEntries ? TimeDuration.ZERO : super.getRemainingWaitTime();
@@ -117,13 +144,18 @@ final class RewindingAppender extends GrpcLogAppender {
                 : 0;
     }
 
-    /** If the result is below the start of the log, Ratis sends a snapshot. */
+    /**
+     * Returns the index from which to resend after the follower has rejected an append. If it is
+     * below the start of the leader's log, Ratis sends a snapshot.
+     */
     @Override
     protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         if (replyNextIndex > getFollower().getMatchIndex()) {
             return super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
         }
-        // The same request would be rejected again.
+        // The follower has lost entries that it had acknowledged, so resume where its log ends. If
+        // the rejected request already started there, go back one more entry, because the same
+        // request would be rejected again.
         return replyNextIndex == requestFirstIndex
                 ? Math.max(RaftLog.LEAST_VALID_LOG_INDEX, replyNextIndex - 1)
                 : replyNextIndex;

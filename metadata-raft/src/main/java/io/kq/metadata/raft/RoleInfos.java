@@ -9,8 +9,9 @@ final class RoleInfos {
     private RoleInfos() {}
 
     /**
-     * Ratis fetches the leader's state, then asserts that its term is the current one. That fails
-     * if the leader steps down in between. By then the state is gone, so a second read succeeds.
+     * Returns the role, with one retry. Ratis fetches the leader's state, then asserts that its
+     * term is the current one. That fails if the leader steps down in between. By then the state is
+     * gone, so a second read succeeds.
      */
     static RoleInfoProto of(DivisionInfo info) {
         try {

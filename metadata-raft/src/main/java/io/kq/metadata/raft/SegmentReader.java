@@ -12,9 +12,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the intact entries of a Ratis segment file and says where and how they end, which Ratis'
- * own reader does not. A segment is a header, then entries: length (varint), bytes, CRC32C of both.
- * Zeros fill the preallocated rest. Blocking; one thread.
+ * Reads the intact entries of a Ratis segment file and reports where they end and what follows
+ * them, which Ratis' own reader does not. A segment is a header, then entries: length (varint),
+ * bytes, CRC32C of both. Zeros fill the preallocated rest. Not thread-safe; reads block.
  */
 final class SegmentReader implements Closeable {
 
@@ -50,7 +50,7 @@ final class SegmentReader implements Closeable {
                         new BufferedInputStream(Files.newInputStream(segment), BUFFER_BYTES));
     }
 
-    /** The next entry; null: no intact one follows, and {@link #tail} says why. */
+    /** Returns the next entry, or null if no intact one follows. {@link #tail} then says why. */
     byte @Nullable [] next() throws IOException {
         if (tail == null && position == 0) {
             readHeader();
@@ -66,7 +66,7 @@ final class SegmentReader implements Closeable {
         }
     }
 
-    /** Skips the remaining entries. */
+    /** Skips the remaining intact entries, and returns what follows them. */
     Tail tail() throws IOException {
         while (tail == null) {
             byte[] unused = next();

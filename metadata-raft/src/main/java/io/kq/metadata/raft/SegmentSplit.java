@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The pieces are synced in a staging directory that is named after their segment. Deleting the
  * segment commits the split: after a crash the pieces are dropped if it still exists, and moved
- * into the log if not. Blocking; before Ratis starts.
+ * into the log if not. It blocks, and runs before Ratis starts.
  */
 final class SegmentSplit {
 
@@ -38,7 +38,10 @@ final class SegmentSplit {
         return group.root().resolve("split");
     }
 
-    /** Completes a committed split and discards any other. */
+    /**
+     * Cleans up after a split, which a crash may have interrupted: completes it if it was
+     * committed, and otherwise discards its pieces.
+     */
     static void settle(GroupDirectory group) throws IOException {
         if (!Files.exists(staging(group))) {
             return;
@@ -80,7 +83,8 @@ final class SegmentSplit {
             GroupDirectory.syncTree(staging(group));
             DurableFile.syncDirectory(group.root());
         } catch (IOException e) {
-            // A full disk must not keep down a voter that has the memory for the segment.
+            // A full disk must not stop the voter from starting, because it may have enough memory
+            // to read the segment whole.
             LOG.warn(
                     "Could not split a Raft log segment; it is read whole segment={} cause={}",
                     segment.file(),
@@ -93,7 +97,10 @@ final class SegmentSplit {
         LOG.info("Split a Raft log segment segment={} pieces={}", segment.file(), pieces.size());
     }
 
-    /** No pieces for a damaged segment: it is left for Ratis to report. */
+    /**
+     * Divides a segment into pieces. Returns none for a damaged segment, which is left for Ratis to
+     * report.
+     */
     private static List<Piece> plan(Segment segment, Path directory, long segmentBytes)
             throws IOException {
         List<Piece> pieces = new ArrayList<>();

@@ -9,8 +9,9 @@ import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedFunction;
 
 /**
- * Puts a leader's heartbeats on the connection of its entries, in a stream of their own. On a
- * second connection they would go on while the first is half-open, and nobody would reconnect.
+ * Puts a leader's heartbeats on the connection of its entries, in a stream of their own. By default
+ * Ratis uses a second connection, on which heartbeats would keep succeeding while the first is
+ * half-open, so the leader would never reconnect.
  */
 final class SharedConnection {
 

@@ -79,7 +79,7 @@ final class SnapshotWriter implements AutoCloseable {
         return writing;
     }
 
-    /** Any thread. */
+    /** Whether the group has a durable snapshot. Any thread may call it. */
     boolean isAnyDurable() {
         return durableIndex != RaftLog.INVALID_LOG_INDEX;
     }

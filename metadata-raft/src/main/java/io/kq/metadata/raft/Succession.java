@@ -8,37 +8,45 @@ import java.util.List;
  * Decides when one follower starts an election after its leader has refused a connection. The
  * followers take turns, so that they do not split the vote. Pure.
  *
- * @param term the lost leader's
- * @param rank this follower's place among the successors, from 0
+ * @param term the term of the lost leader
+ * @param rank this follower's place among the successors (the voters other than the lost leader),
+ *     from 0
  * @param turn the time that each successor has to itself
  */
 record Succession(long term, int rank, int successorCount, Duration turn) {
 
-    /** The first to stand is rejected if the others have not noticed the loss yet. */
+    /**
+     * How many turns each follower gets. One is not enough, because the first candidate is rejected
+     * if the others have not noticed the loss yet.
+     */
     private static final int ROUNDS = 2;
 
     /** What a follower does when its turn comes. */
     enum Step {
+        /** Starts an election. */
         STAND,
-        /** Leaves this turn out. */
+        /** Skips this turn. */
         PASS,
-        /** Leaves the rest to the election timeouts. */
+        /** Takes no more turns, so that the ordinary election timeout applies. */
         END
     }
 
     /**
      * The follower's state at its turn.
      *
-     * @param busy it is a candidate already, or is writing entries
-     * @param quiet since it last heard a leader, granted a pre-vote or lost an election
+     * @param busy whether it is a candidate already, or is writing entries
+     * @param quiet the time since it last heard from a leader, granted a pre-vote or lost an
+     *     election
      */
     record Observation(long term, boolean knowsLeader, boolean busy, Duration quiet) {}
 
     /**
-     * Every successor computes the same order.
+     * Computes this follower's place in the order of turns, which is the same order on every
+     * successor.
      *
      * @param successors the voters without the lost leader, including {@code self}
-     * @param rotation differs between groups, so that one voter does not inherit them all
+     * @param rotation differs between groups, so that one voter does not become the leader of all
+     *     of them
      */
     static Succession of(
             long term, String self, Collection<String> successors, int rotation, Duration turn) {

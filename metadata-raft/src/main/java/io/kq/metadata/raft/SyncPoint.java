@@ -10,7 +10,8 @@ import java.util.zip.CRC32C;
 
 /**
  * How far the open segment of a Raft log is known to be synced: a lower bound, kept in a file of
- * its own. It is what tells a torn write from damage to acknowledged entries after a power cut.
+ * its own. After a power cut, recovery uses it to distinguish a torn write from damage to
+ * acknowledged entries.
  *
  * @param segmentFirstIndex names the segment; the sync point says nothing about any other
  * @param index the entries of that segment up to this one were synced
@@ -26,7 +27,10 @@ record SyncPoint(long segmentFirstIndex, long index) {
         return group.root().resolve("sync-point");
     }
 
-    /** Empty: the file is absent, unreadable or about another segment. Blocking. */
+    /**
+     * Reads the sync point of the open segment. Empty if the file is missing or corrupt, or is
+     * about another segment. Blocking.
+     */
     static Optional<SyncPoint> read(GroupDirectory group, GroupDirectory.Segment open)
             throws IOException {
         byte[] bytes = Files.exists(file(group)) ? Files.readAllBytes(file(group)) : new byte[0];

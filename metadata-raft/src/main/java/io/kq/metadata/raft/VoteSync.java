@@ -27,7 +27,9 @@ final class VoteSync implements GrpcServices.Customizer, ServerInterceptor {
     private final GrpcServices.Customizer next;
 
     /**
-     * @param next Ratis takes a single customizer
+     * Creates the interceptor.
+     *
+     * @param next another customizer, which is chained here because Ratis accepts only one
      */
     VoteSync(Path raftDirectory, GrpcServices.Customizer next) {
         this.raftDirectory = raftDirectory;
