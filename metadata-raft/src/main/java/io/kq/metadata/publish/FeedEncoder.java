@@ -4,7 +4,10 @@ import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import java.util.List;
 
-/** Encodes the payloads of {@link FeedFrame}s. Called on the feed's thread. */
+/**
+ * Encodes the payloads of {@link FeedFrame}s, the messages in which a voter streams metadata to
+ * nodes that are not voters. Called on the feed's thread.
+ */
 public interface FeedEncoder {
 
     byte[] batch(MetadataBatch batch);

@@ -1,10 +1,11 @@
 package io.kq.metadata.publish;
 
 /**
- * A {@link FeedItem} as a voter sends it. The payload is encoded once and shared by all followers;
- * the other fields are set when it is sent.
+ * A message of the metadata feed, which a voter streams to nodes that are not voters (its
+ * followers), in encoded form; {@link FeedItem} is the decoded form. The payload is encoded once
+ * and shared by all followers, and the other fields are set when it is sent.
  *
- * @param payload never modified
+ * @param payload must not be modified
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record FeedFrame(

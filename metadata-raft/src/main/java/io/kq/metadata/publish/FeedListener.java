@@ -1,6 +1,9 @@
 package io.kq.metadata.publish;
 
-/** The transport to one follower of a feed. Called on the feed's event loop. */
+/**
+ * The transport to one follower of a feed: a node that is not a voter, and receives the metadata
+ * from one. Called on the feed's event loop.
+ */
 public interface FeedListener {
 
     /**

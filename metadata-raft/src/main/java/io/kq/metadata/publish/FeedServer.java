@@ -197,8 +197,8 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
 
         /**
          * Sends one snapshot part or one read of the ring, and then lets other tasks run.
-         * Heartbeats must not wait behind another follower's whole snapshot, or followers would
-         * leave this voter.
+         * Heartbeats must not wait behind another follower's whole snapshot, or their receivers
+         * would time out and switch to another voter.
          */
         private void pump() {
             if (!yielded && followers.contains(this) && listener.isReady() && sendNext()) {
