@@ -3,7 +3,10 @@ package io.kq.metadata.decision;
 import io.kq.protocol.acl.UserMembership;
 import java.util.List;
 
-/** Adds users to groups and removes them, all or none. Replies with the number of changes. */
+/**
+ * Adds users to the user groups that ACLs can name, and removes them, atomically. Returns the
+ * number of changes.
+ */
 public record AlterMemberships(
         List<UserMembership> added, List<UserMembership> removed, boolean validateOnly)
         implements MetadataOperation<Integer> {

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Changes the SCRAM credentials of one user, all or none. Replies with the number that differ.
- * Rejections: UNACCEPTABLE_CREDENTIAL, RESOURCE_NOT_FOUND, LIMIT_EXCEEDED, UPGRADE_NEEDED.
+ * Changes the SCRAM credentials of one user atomically, and returns how many changed. Errors:
+ * UNACCEPTABLE_CREDENTIAL, RESOURCE_NOT_FOUND, LIMIT_EXCEEDED, UPGRADE_NEEDED.
  *
- * @param changes empty: delete the credential
+ * @param changes the new credentials by mechanism. An empty value deletes that credential
  */
 public record AlterScramCredentials(
         String user, Map<ScramMechanism, Optional<ScramCredential>> changes, boolean validateOnly)

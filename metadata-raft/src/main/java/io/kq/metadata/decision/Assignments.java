@@ -59,7 +59,8 @@ final class Assignments {
                             + " registered broker(s) are up and not drained.");
         }
         limits.checkCluster(shape.partitionCount(), replicationFactor, loads, image);
-        // An inactive broker never substitutes for an active one that is full.
+        // Inactive brokers are used only if there are too few active ones, and never because an
+        // active one is full.
         int replicasOnActive = Math.min(replicationFactor, active.size());
         BrokerLoads placed = loads.copy();
         Candidates activeCandidates = new Candidates(active, placed, limits);

@@ -19,7 +19,11 @@ import java.util.UUID;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Decides operators' commands to the balancer, and the steps of its runs. Pure. */
+/**
+ * Decides operators' commands to the partition balancer, and the steps of its runs. A <i>run</i> is
+ * one rebalancing of the cluster, and a <i>move</i> is a reassignment that the balancer started. A
+ * <i>pinned</i> partition is one that the balancer must not move. Pure.
+ */
 public final class BalanceDecisions {
 
     private BalanceDecisions() {}
@@ -74,7 +78,10 @@ public final class BalanceDecisions {
         return Decision.of(records(edits.records(), balancer.policy(), run, image), started);
     }
 
-    /** An automatic balancer is paused too: it would otherwise start the same moves again. */
+    /**
+     * Reverts the moves in progress and ends the run. An automatic balancer is also paused, because
+     * it would otherwise start the same moves again.
+     */
     private static Decision<Integer> cancel(MetadataImage image) {
         BalancerPolicy policy = image.balancer().policy();
         BalancerRun run = image.balancer().run();
@@ -124,8 +131,9 @@ public final class BalanceDecisions {
     }
 
     /**
-     * The record that pins explicitly assigned partitions. Below level 6 they are not recorded,
-     * which is why the balancer is opt-in after an upgrade.
+     * Returns the record that pins manually assigned partitions, or empty if there is nothing to
+     * pin. Below {@code metadata.version} 6 pins are not recorded, which is why the balancer is
+     * opt-in after an upgrade.
      */
     static Optional<MetadataRecord> pins(UUID topicId, IntStream partitions, MetadataImage image) {
         if (!image.cluster().supports(Capability.BALANCER)) {

@@ -33,10 +33,12 @@ public sealed interface BalanceOperation extends MetadataOperation<Integer> {
     }
 
     /**
-     * One step of a run: counts the moves that have ended, then reverts and starts others. Replies
-     * with the number that it started. A move that is no longer safe is skipped.
+     * One step of a balancer run: it counts the reassignments (moves) that have completed, then
+     * reverts and starts others. Returns the number that it started. A move that is no longer safe
+     * is skipped.
      *
-     * @param finish the run for which nothing is left to do; it ends unless it has changed since
+     * @param finish present if the balancer found nothing left to do in this state of the run. The
+     *     run then ends, unless it has changed since.
      */
     record Advance(
             List<PartitionMove> start, List<TopicIdPartition> revert, Optional<BalancerRun> finish)

@@ -12,7 +12,7 @@ import io.kq.runtime.heap.MemoryPlan;
  */
 public record BrokerCapacity(int replicasMax, int partitionsMax) {
 
-    /** For a controller that is not part of a node. */
+    /** No limits, for a controller that is not part of a node. */
     public static final BrokerCapacity UNLIMITED =
             new BrokerCapacity(Integer.MAX_VALUE, Integer.MAX_VALUE);
 

@@ -59,7 +59,8 @@ public final class BrokerDecisions {
     /**
      * Registers an incarnation of a broker, which starts fenced, and returns its new broker epoch.
      * An incarnation that is already registered keeps its epoch. After an unclean restart the
-     * broker first leaves its ISRs and ELRs, because it may have lost committed records (rule 23).
+     * broker first leaves its ISRs and ELRs, because it may have lost committed records
+     * (replication rule 23).
      *
      * @param replacedEpoch the broker epoch of the previous incarnation, which the caller has found
      *     to be gone
@@ -171,10 +172,10 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Starts a controlled shutdown (rule 30): marks the incarnation as shutting down, moves its
-     * leaderships, and removes it from the ISRs that have other members. If that takes several
-     * batches, the mark is in the first one, so that the broker gets nothing new meanwhile. It
-     * stays in an ISR that {@linkplain #awaitsDemoted waits for a demoted replica}.
+     * Starts a controlled shutdown (replication rule 30): marks the incarnation as shutting down,
+     * moves its leaderships, and removes it from the ISRs that have other members. If that takes
+     * several batches, the shutdown record is in the first one, so that the broker gets nothing new
+     * meanwhile. It stays in an ISR that {@linkplain #awaitsDemoted waits for a demoted replica}.
      *
      * @return false if it is no longer the registered incarnation
      */
@@ -197,9 +198,10 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Demotes an incarnation or, if it is already demoted, removes it from the partitions that no
-     * longer need it. At most a third of the nodes of one role are demoted, because more slow disks
-     * than that indicate an overload.
+     * Demotes an incarnation whose disk is slow, so that it leads or stays in an ISR only where it
+     * is needed, or, if it is already demoted, removes it from the partitions that no longer need
+     * it. At most a third of the nodes of one role are demoted, because more slow disks than that
+     * indicate an overload.
      *
      * @return whether it is demoted afterwards
      */
@@ -260,7 +262,8 @@ public final class BrokerDecisions {
     }
 
     /**
-     * Whether some partition needs the broker to accept writes until a demoted replica is in sync.
+     * Whether a partition would fall below min ISR without this broker, and must keep it until a
+     * demoted replica is back in sync.
      */
     public boolean awaitsDemoted(int brokerId, MetadataImage image) {
         return image.partitionsOn(brokerId).stream()

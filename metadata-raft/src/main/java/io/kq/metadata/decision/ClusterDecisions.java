@@ -127,8 +127,9 @@ public final class ClusterDecisions {
 
     /**
      * Blocks the upgrade while a partition waits for a log comparison. From level 7 on, a
-     * comparison relies on history marks, which a log that crashed under an older version lacks
-     * until it has had a leader again.
+     * comparison relies on the history mark (two leader epochs) that each replica saves with its
+     * log. A log that crashed under an older version has no mark until its partition has had a
+     * leader again.
      */
     private static void requireLogsCompared(TopicImage topic) {
         for (int i = 0; i < topic.partitions().size(); i++) {

@@ -14,8 +14,9 @@ final class ControllerRole {
     private ControllerRole() {}
 
     /**
-     * Replicas are counted also for a node that is not registered, because a restored cluster has
-     * assignments before it has brokers.
+     * Checks that the node may register as controller-only. Replicas are counted even for a node
+     * that is not registered, because a cluster restored from a backup has assignments before it
+     * has brokers.
      *
      * @throws RejectedException UPGRADE_NEEDED, or BROKER_IN_USE if replicas are assigned to it
      */

@@ -24,16 +24,17 @@ public final class DrainDecisions {
     }
 
     /**
-     * Drains a broker with the same steps as a controlled shutdown (rule 30). A shutdown cannot be
-     * rejected, but an operator can wait, so without {@code force} a drain is rejected if a
-     * partition would fall below min ISR.
+     * Drains a broker with the same steps as a controlled shutdown (replication rule 30). A
+     * shutdown cannot be rejected, but an operator can wait, so without {@code force} a drain is
+     * rejected if a partition would fall below min ISR.
      *
      * @return the number of partitions that it still leads because no other replica can
      */
     public Decision<Integer> drain(DrainBroker operation, MetadataImage image, Turn turn) {
         int brokerId = operation.brokerId();
         BrokerImage broker = require(brokerId, image);
-        // Skip the check if the broker is already marked, as in the later batches of a large drain.
+        // Skip the check if the broker is already marked as shutting down, as in the later batches
+        // of a large drain.
         if (!operation.force() && !broker.shuttingDown()) {
             requireWritesWithout(brokerId, image);
         }

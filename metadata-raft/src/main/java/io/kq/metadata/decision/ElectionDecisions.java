@@ -18,7 +18,8 @@ import java.util.Optional;
 
 /**
  * Decides the elections that no fencing or unfencing triggers: by log comparison after unclean
- * restarts (rule 24), unclean (rule 25) and preferred (rule 26). Pure.
+ * restarts, unclean, and preferred (rules 24 to 26 in docs/internals/replication.md). The first two
+ * take a {@link LogSurvey} as input, which has the replicas' reports about their logs. Pure.
  */
 public final class ElectionDecisions {
 
@@ -121,8 +122,10 @@ public final class ElectionDecisions {
     }
 
     /**
-     * Starts the change that elects the winner. If the winner's log start is inferred, the
-     * partition records it, because no log shows that once the winner leads (rule 48).
+     * Starts the change that elects the winner. The winner's log start may be <i>inferred</i>:
+     * taken from its oldest segment, so that earlier records may have been lost and not deleted.
+     * The partition then records that offset, because no log shows the doubt once the winner leads
+     * (rule 48).
      */
     private static PartitionChange startElection(
             PartitionImage partition, Answer winner, MetadataImage image) {
@@ -148,8 +151,9 @@ public final class ElectionDecisions {
     }
 
     /**
-     * The {@link #present} reports that were made in the partition's leader epoch. A broker that is
-     * behind may yet learn of a past removal and delete the log that it has reported (rule 34).
+     * Returns the {@link #present} reports that were made in the partition's current leader epoch.
+     * A broker with older metadata may yet learn that its replica was once removed, and then delete
+     * the log that it has reported (rule 34).
      */
     static List<Answer> current(LogSurvey survey, PartitionImage partition, MetadataImage image) {
         int epoch = partition.leaderEpoch();

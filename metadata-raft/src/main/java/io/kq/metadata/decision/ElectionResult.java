@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param logEndOffset the new leader's log end after an unclean election, above which records are
  *     lost; otherwise -1
  * @param hadAll after an unclean election, the former ISR and ELR, which had all committed records.
- *     They truncate whatever the leader lacks when they return
+ *     When they return, they truncate whatever the new leader lacks
  * @param refusal the error, if the election failed
  * @param runningLogs the readable logs that an operator's unclean election compared
  */

@@ -18,7 +18,10 @@ import java.util.Optional;
 /** Decides changes of group configs. Pure. */
 public final class GroupConfigDecisions {
 
-    /** Every node keeps the configs in memory, and they outlive their groups. */
+    /**
+     * The most groups that may have configs. Every node keeps the configs in memory, and they
+     * outlive their groups.
+     */
     static final int CONFIGURED_GROUPS_MAX = 10_000;
 
     private GroupConfigDecisions() {}
@@ -73,7 +76,7 @@ public final class GroupConfigDecisions {
         }
     }
 
-    /** The groups that have configs. */
+    /** Returns the number of groups that have configs, with its limit. */
     public static Usage usage(MetadataImage image) {
         return new Usage(image.groupConfigs().byGroup().size(), CONFIGURED_GROUPS_MAX);
     }

@@ -18,7 +18,8 @@ import java.util.Set;
 
 /**
  * Decides the ISR changes that partition leaders propose, like Kafka's AlterPartition (rules 17 to
- * 21, 31 and 32). Each proposal is accepted or rejected whole, independently of the others. Pure.
+ * 21, 31 and 32 in docs/internals/replication.md). Each proposal is accepted or rejected whole,
+ * independently of the others. Pure.
  *
  * <p>A proposal is a compare-and-set on the leader epoch, the partition epoch and each member's
  * broker epoch. A delayed proposal therefore cannot add a replica that has since restarted and may

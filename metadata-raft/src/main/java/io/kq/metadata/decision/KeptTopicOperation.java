@@ -12,8 +12,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The steps of deleting, restoring and copying a topic that the controller's own node prepares.
- * They are never forwarded. Each replies with a topic id.
+ * The steps of deleting, restoring and copying a topic whose data is <i>kept</i> in the object
+ * store after deletion, so that it can be restored. A <i>copy</i> is a topic's state at a backup
+ * restore point, which is stored like a deleted topic and then restored.
+ *
+ * <p>The controller's own node prepares these operations, so they are never forwarded. Each returns
+ * a topic id.
  */
 public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
     Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn);
@@ -24,10 +28,11 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
     }
 
     /**
-     * Deletes a topic, and keeps the group positions and log ends that were last read for this
-     * topic id.
+     * Deletes a topic, and saves the consumer groups' committed offsets and the log end offsets
+     * that were last read for this topic id.
      *
-     * @param logEnds the log end offsets of the partitions whose leaders responded
+     * @param logEnds the log end offsets of the partitions whose leaders responded. They show how
+     *     many offsets were never uploaded
      */
     record Delete(
             DeleteTopic deletion,
@@ -55,7 +60,10 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
         }
     }
 
-    /** Fails as the restore would. Changes nothing, and replies with the deleted topic's id. */
+    /**
+     * Validates a restore, and fails with the error that the restore would have. Changes nothing,
+     * and returns the deleted topic's id.
+     */
     record CheckRestore(RestoreTopic restore) implements KeptTopicOperation {
         @Override
         public Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn) {
@@ -65,7 +73,8 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
     }
 
     /**
-     * Restores a topic under the new id for which the groups were already given their positions.
+     * Restores a topic under {@code newId}. The consumer groups' offsets have already been
+     * committed for that id.
      */
     record Restore(RestoreTopic restore, UUID newId) implements KeptTopicOperation {
         @Override
@@ -74,7 +83,12 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
         }
     }
 
-    /** Lists a copy before its first object is written, so that no object is ever orphaned. */
+    /**
+     * Records a copy in the metadata before its first object is written, so that no object is ever
+     * orphaned.
+     *
+     * @param generation the random number that, with the topic id, identifies the copy's objects
+     */
     record BeginCopy(KeptTopic copy, long generation) implements KeptTopicOperation {
         @Override
         public Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn) {

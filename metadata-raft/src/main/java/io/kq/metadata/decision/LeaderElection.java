@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides one ElectLeaders request, unclean (rule 25) or preferred (rule 26), over as many batches
- * as it needs. It remembers its results between batches, because the image does not show which
- * leaders this request elected. Used only on the controller's event loop.
+ * Decides one ElectLeaders request, for unclean or preferred elections (replication rules 25 and
+ * 26), over as many batches as it needs. It remembers its results between batches, because the
+ * image does not show which leaders this request elected. Used only on the controller's event loop.
  */
 public final class LeaderElection implements Decision.Decider<List<ElectionResult>> {
 

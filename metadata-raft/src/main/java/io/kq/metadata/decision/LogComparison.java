@@ -13,17 +13,21 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Chooses a leader by comparing logs when every replica that could lead restarted uncleanly (rule
- * 24). Any of them may have lost records, and a replica outside the ISR may be the one that still
- * has them, so the choice is made only when no absent replica could change it.
+ * Chooses a leader by comparing logs when every replica that could lead restarted uncleanly. Any of
+ * them may have lost records, and a replica outside the ISR may be the one that still has them, so
+ * the choice is made only when no absent replica could change it.
  *
- * <p>The winner must have all of every other log, apart from records that are proven not to be
- * committed. Where neither can be shown, nobody is elected. Pure.
+ * <p>The winner must have every record of every other log, apart from records that are proven not
+ * to be committed. If no replica qualifies, nobody is elected. Pure.
  *
  * <p>An unclean election starts a new {@link History}, which may have other records at the same
- * offsets. A replica saves a <i>mark</i> beside its log to prove which history the log belongs to,
- * and a log of the latest history is <i>current</i>. A <i>member</i> was in the ISR or ELR when it
- * restarted. See "Comparing logs" in docs/internals/replication.md.
+ * offsets. A replica saves a <i>mark</i> beside its log: two leader epochs that say how far the log
+ * is known to match its leaders' logs. The mark proves which history the log belongs to, and a log
+ * of the latest history is <i>current</i>. A <i>member</i> was in the ISR or ELR when it restarted.
+ * A <i>late commit</i> is a leader's commit of records from an older leader epoch.
+ *
+ * <p>"Comparing logs" in docs/internals/replication.md explains the algorithm, and has the numbered
+ * rules that the comments cite.
  */
 public final class LogComparison {
 
@@ -39,7 +43,10 @@ public final class LogComparison {
                             .thenComparingLong(ReplicaReport::deletedTo)
                             .thenComparingLong(log -> -log.startOffset()));
 
-    /** The {@link #rank} of a former member while some broker saves no marks. */
+    /**
+     * The {@link #rank} of a member that is assumed to have all committed records. It is used only
+     * while some broker saves no marks.
+     */
     private static final int PRESUMED_COMPLETE = Integer.MAX_VALUE;
 
     private final PartitionImage partition;
@@ -59,8 +66,9 @@ public final class LogComparison {
     public record Elect(Answer leader, boolean losesRecords) implements Verdict {}
 
     /**
-     * This replica leads once it reports that it has deleted the records before {@code
-     * startOffset}, as another replica has (R18).
+     * This replica will be elected once it reports that it has deleted the records before {@code
+     * startOffset}. Another replica has deleted them already, and deleted records must not
+     * reappear.
      */
     public record DeleteFirst(Answer leader, long startOffset) implements Verdict {}
 
@@ -124,10 +132,13 @@ public final class LogComparison {
     }
 
     /**
-     * The offset before which the candidate has to delete its records (R18). If it does not show
-     * the last unclean election, that election may have kept another log. That log's deletion then
-     * applies too, where the epochs prove that it deleted the same records: R17 protects none that
-     * a leader has deleted, in whichever history.
+     * Returns the offset before which the candidate has to delete its records, so that deleted
+     * records do not reappear. Deletions by logs of the current history always apply.
+     *
+     * <p>If the candidate's log has no evidence of the last unclean election, that election may
+     * have chosen another log. That log's deletion then applies too, where the leader epochs prove
+     * that it deleted the same records. This is safe because the guarantee to keep committed
+     * records does not cover records that a leader has deleted, in any history.
      */
     private long startFor(Answer candidate) {
         if (marksMissing() || isCurrent(candidate)) {
@@ -143,9 +154,10 @@ public final class LogComparison {
     }
 
     /**
-     * Whether a log of a later leader has deleted offsets at which this one may have other records,
-     * and neither shows the last unclean election. That election may have kept either, so the
-     * records can be neither served nor deleted.
+     * Whether electing the candidate might bring back deleted records. That is so if a log that
+     * followed a later leader has deleted offsets at which the candidate may have other records,
+     * and neither log has evidence of the last unclean election. That election may have chosen
+     * either log, so the candidate's records can be neither served nor deleted safely.
      */
     private boolean mayRestoreDeletedRecords(Answer candidate) {
         ReplicaReport log = candidate.log();
@@ -175,7 +187,10 @@ public final class LogComparison {
                 .orElse(0);
     }
 
-    /** Between this offset and its start, the log may have lost segments (rule 48). */
+    /**
+     * Returns the offset before which records are known to be deleted on purpose. If the log starts
+     * later, it may have lost the segments in between (rule 48).
+     */
     private long knownDeletion(ReplicaReport log) {
         return Math.max(log.deletedTo(), deletedTo());
     }
@@ -214,8 +229,10 @@ public final class LogComparison {
     }
 
     /**
-     * A broker before version 0.3.0 cannot be told to delete. A former member that has the deletion
-     * and all that is known to be committed is preferred to it.
+     * Whether electing this replica would bring back deleted records although a better candidate
+     * exists. A broker before version 0.3.0, which saves no mark, cannot be told to delete records.
+     * A member that has applied the deletion and has all records known to be committed is preferred
+     * to it.
      */
     private boolean wouldUndoADeletion(Answer answer) {
         return answer.log().mark().isEmpty()
@@ -226,8 +243,9 @@ public final class LogComparison {
     }
 
     /**
-     * The latest leader whose log this one is known to agree with. If a broker saves no marks, the
-     * latest may not show, so former members come first: after mere crashes they are complete.
+     * Returns the epoch of the latest leader whose log this one is known to agree with. If some
+     * broker saves no marks, that epoch may be too low, so members get the highest rank instead:
+     * after a crash without data loss they have all committed records.
      */
     private int rank(Answer answer) {
         return marksMissing()
@@ -266,8 +284,9 @@ public final class LogComparison {
     }
 
     /**
-     * Whether some log has all that the last late commit can have covered (rule 47). If none has,
-     * those records may be in any log, whatever the logs from before that epoch show.
+     * Whether some log has all the records that the last late commit can have covered (rule 47). If
+     * none has, any log may be the one with those records, so no log from before that epoch can
+     * prove another's records uncommitted.
      */
     private boolean areLateCommitsKept() {
         int epoch = partition.lateCommitEpoch();
@@ -277,10 +296,11 @@ public final class LogComparison {
     }
 
     /**
-     * Whether the witness followed a later leader than the other log. That leader had all committed
-     * records, so those that it lacked were not committed. If they were committed later still
-     * (Raft, figure 8), a mark shows it, unless the logs with that mark were rolled back. The
-     * partition also records such a commit, but only from {@code metadata.version} 7.
+     * Whether the witness followed a later leader than the other log did. That leader had all
+     * committed records, so the records that it lacked were not committed at that time. A still
+     * later leader may have committed them (Raft, figure 8). Its replicas' marks show that, unless
+     * their volumes were rolled back, which is why a sign of a rollback makes this false. The
+     * partition also records such a late commit, but only from {@code metadata.version} 7.
      */
     private boolean outranks(Answer witness, Answer other) {
         int rank = rank(witness);
@@ -292,6 +312,7 @@ public final class LogComparison {
         return rank == PRESUMED_COMPLETE || (rank > rank(other) && (lastLeader || !rolledBack));
     }
 
+    /** Whether the election must wait for this replica's report. */
     private boolean isMissing(int replica) {
         if (answers.stream().anyMatch(answer -> answer.brokerId() == replica)) {
             return false;
@@ -300,7 +321,10 @@ public final class LogComparison {
                 || image.broker(replica).filter(this::isOutdated).isEmpty();
     }
 
-    /** Whether another replica still has everything it had when this broker went down. */
+    /**
+     * Whether the absent broker cannot matter, because a replica that has reported still has every
+     * committed record that the broker had when it went down.
+     */
     private boolean isOutdated(BrokerImage absent) {
         return answers.stream()
                 .map(Answer::log)
@@ -309,6 +333,7 @@ public final class LogComparison {
                 .anyMatch(outage -> outage.isOngoing(absent));
     }
 
+    /** Whether the replica is a member: it was in the ISR or ELR when it restarted. */
     private boolean wasEligible(Answer answer) {
         return partition.unclean().contains(answer.brokerId());
     }
@@ -335,7 +360,7 @@ public final class LogComparison {
 
     /**
      * Whether the candidate has the other log's records below {@code offset}. Only committed
-     * records are deleted, so a current log has held whatever is committed below its start. A log
+     * records are deleted, so a current log once had every committed record below its start. A log
      * from before an unclean election may have deleted other records at those offsets.
      */
     private boolean holdsPrefix(Answer candidate, ReplicaReport other, long offset) {
@@ -356,9 +381,10 @@ public final class LogComparison {
     }
 
     /**
-     * Whether the log belongs to the current history. A former member without a mark may have
-     * crashed before anything showed the last unclean election. It is presumed current, unless
-     * another log is complete and so shows that it may be a copy from before that election.
+     * Whether the log belongs to the current history. A member without a mark may have crashed
+     * before it stored any evidence of the last unclean election. It is presumed current, unless
+     * another log is {@linkplain #isComplete complete}: then the member's log may be a copy from
+     * before that election.
      */
     private boolean isCurrent(Answer answer) {
         return history.includes(answer.log().evidence())
@@ -368,7 +394,7 @@ public final class LogComparison {
                                 .noneMatch(other -> history.isCompleteIn(other.log().evidence())));
     }
 
-    /** Whether a current log has all that the last unclean election kept. */
+    /** Whether the log is current and has all the records that the last unclean election kept. */
     private boolean isComplete(Answer answer) {
         return history.isCompleteIn(answer.log().evidence());
     }
@@ -383,7 +409,7 @@ public final class LogComparison {
                                                 || (wasEligible(other)
                                                         && other.log().deletedTo()
                                                                 > log.endOffset()));
-        // True as well if no current log is left.
+        // This is also true if no current log is left.
         boolean skipsOffsets =
                 answers.stream()
                         .filter(this::isCurrent)

@@ -15,7 +15,10 @@ final class LongConfigValues {
     /** A shorter value is not counted, so that ordinary changes need no scan of the topics. */
     static final int SHORT_CHARS_MAX = 256;
 
-    /** Enough to throttle some hundred thousand partitions at once. */
+    /**
+     * The limit on the total length of long values in the cluster. It is enough to list a few
+     * hundred thousand throttled partitions.
+     */
     static final int CHARS_MAX = 8 << 20;
 
     private LongConfigValues() {}

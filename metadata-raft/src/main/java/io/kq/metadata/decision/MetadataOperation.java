@@ -282,8 +282,8 @@ public interface MetadataOperation<R> {
      * <p>Errors: TOPIC_NOT_FOUND, PARTITION_NOT_FOUND, INVALID_REPLICA_ASSIGNMENT,
      * NO_REASSIGNMENT_IN_PROGRESS, INELIGIBLE_REPLICA (no in-sync replica would remain).
      *
-     * @param planned the cluster chose the targets, so the partitions are not pinned against
-     *     balancing
+     * @param planned whether the cluster, and not an operator, chose the targets. If false, the
+     *     partitions are pinned, so that the balancer does not move them again
      */
     record AlterReplicas(List<Reassignment> reassignments, boolean validateOnly, boolean planned)
             implements MetadataOperation<Integer> {
@@ -318,9 +318,9 @@ public interface MetadataOperation<R> {
     }
 
     /**
-     * Moves a broker's leaderships and marks it as shutting down, so that it gets no new ones (rule
-     * 30). Returns the number of partitions that it still leads because no other replica can.
-     * Errors: BROKER_NOT_FOUND, BROKER_IN_USE.
+     * Moves a broker's leaderships and marks it as shutting down, so that it gets no new ones
+     * (replication rule 30). Returns the number of partitions that it still leads because no other
+     * replica can. Errors: BROKER_NOT_FOUND, BROKER_IN_USE.
      *
      * @param force drain even if partitions would fall below min ISR
      */

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Purges the kept tiers of the deleted topics with this name, and returns their count. Errors:
- * TOPIC_NOT_FOUND.
+ * Permanently removes deleted topics of this name whose data is still kept in the object store, so
+ * that they can no longer be restored. Returns their count. Errors: TOPIC_NOT_FOUND.
  *
  * @param topicId if present, only the topic with this id is purged
  */

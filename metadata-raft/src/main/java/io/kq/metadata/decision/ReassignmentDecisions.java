@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /**
  * Starts and cancels partition reassignments. An operation takes effect for all of its partitions
  * or for none. The old replicas stay until every target replica is in sync, so no committed record
- * is lost (rule 32). Pure.
+ * is lost (replication rule 32). Pure.
  */
 public final class ReassignmentDecisions {
 

@@ -8,14 +8,17 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * What a broker reports about its replica of a partition when the controller compares logs.
+ * What a broker reports about its replica of a partition, when the controller compares logs to
+ * elect a leader after unclean restarts. The rule numbers refer to docs/internals/replication.md.
  *
- * @param readable false: the log is damaged or its directory is offline, and only {@code knowledge}
- *     is meaningful
- * @param lastEpoch leader epoch of the last batch, even if it is deleted; -1 if there was none
+ * @param readable false if the log is damaged or its directory is offline. Only {@code knowledge}
+ *     is meaningful then
+ * @param lastEpoch the leader epoch of the last batch, even if it is deleted; -1 if there was none
  * @param epochs where the most recent leader epochs of the log start, oldest first
- * @param mark saved with the log; empty if the broker's version saves none (before 0.3.0)
- * @param leaderEpoch of the partition, as the broker knows it; empty if its version does not say
+ * @param mark two leader epochs, saved with the log, that say how far it is known to match its
+ *     leaders' logs; empty if the broker's version saves none (before 0.3.0)
+ * @param leaderEpoch the partition's leader epoch as the broker knows it; empty if its version does
+ *     not report that
  */
 public record ReplicaReport(
         boolean readable,
@@ -70,7 +73,8 @@ public record ReplicaReport(
      *
      * @param highWatermark above the log end offset if the replica has lost committed records
      * @param watermarkEpoch leader epoch in which it learned that high watermark, -1 if never
-     * @param outages of other replicas that cannot have a committed record this one lacks
+     * @param outages the outages of other replicas. A replica whose outage is still ongoing cannot
+     *     have a committed record that this one lacks
      */
     public record Knowledge(long highWatermark, int watermarkEpoch, List<Outage> outages) {
 
@@ -166,7 +170,10 @@ public record ReplicaReport(
         return comparePrefix(other, end) == Prefix.DIFFERENT;
     }
 
-    /** What the saved mark, the last record and the high watermark show together. */
+    /**
+     * Returns the leader epochs that the log is known to match, combining the saved mark, the last
+     * batch's epoch and the epoch of the high watermark.
+     */
     HistoryMark evidence() {
         return mark.orElse(HistoryMark.NONE)
                 .and(HistoryMark.reaching(lastEpoch))
@@ -186,8 +193,10 @@ public record ReplicaReport(
         OptionalInt own = epochAt(offset);
         OptionalInt theirs = other.epochAt(offset);
         if (own.orElse(-1) > other.maxEpochAt(offset) || theirs.orElse(-1) > maxEpochAt(offset)) {
-            // Either log serves the same records. Before version 0.3.0 a follower kept the epoch
-            // of uncommitted records that it deleted without its leader having checked them.
+            // If both logs have deleted this offset, the difference does not matter, because either
+            // would serve the same records. It can arise because a follower before version 0.3.0
+            // kept the epoch of uncommitted records that it deleted before its leader had checked
+            // them.
             boolean deletedInBoth = offset < Math.min(startOffset, other.startOffset);
             return deletedInBoth ? Prefix.UNKNOWN : Prefix.DIFFERENT;
         }
@@ -197,17 +206,21 @@ public record ReplicaReport(
     }
 
     /**
-     * Whether one leader wrote both logs at this offset: the other log has an epoch there that this
-     * log has there or later.
+     * Whether the same leader wrote both logs at this offset. That is so if the other log's epoch
+     * there equals this log's epoch there or, where that is unknown, its next known one.
      */
     private boolean haveSameWriter(ReplicaReport other, long offset) {
         return lastEpoch >= 0 && other.epochAt(offset).equals(OptionalInt.of(maxEpochAt(offset)));
     }
 
-    /** Epochs never decrease along a log, so the next known one bounds an unknown one. */
+    /**
+     * Returns an upper bound on the leader epoch at an offset. Epochs never decrease along a log,
+     * so where the epoch is unknown, the next known one is a bound.
+     */
     private int maxEpochAt(long offset) {
         if (lastEpoch < 0) {
-            // The log was restarted at the log start of the leader whose epoch it saved.
+            // The log has no batch. It was restarted at the log start offset of the leader whose
+            // epoch is in its mark.
             int accepted = mark.orElse(HistoryMark.NONE).acceptedEpoch();
             return accepted < 0 ? Integer.MAX_VALUE : evidence().acceptedEpoch();
         }
@@ -216,7 +229,8 @@ public record ReplicaReport(
 
     private OptionalInt epochAt(long offset) {
         if (offset == endOffset - 1 && lastEpoch >= 0) {
-            // The only epoch that version 0.1.0 reports, and the only one that outlives a deletion.
+            // The last batch's epoch is the only one that version 0.1.0 reports, and the only one
+            // that is still known after its records are deleted.
             return OptionalInt.of(lastEpoch);
         }
         if (offset < startOffset || offset >= endOffset) {

@@ -6,14 +6,20 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Creates a topic that continues the tier of a deleted one. Replies with the new id.
+ * Restores a deleted topic whose data is still kept in the object store. The controller creates a
+ * new topic, with a new id, that takes over the deleted topic's uploaded records at their original
+ * offsets. The response is the new topic's id.
  *
- * <p>Rejections: TOPIC_NOT_FOUND, INVALID_ARGUMENT, FAILED_PRECONDITION, and those of a creation.
+ * <p>Errors: TOPIC_NOT_FOUND, INVALID_ARGUMENT, FAILED_PRECONDITION, and those of {@link
+ * MetadataOperation.CreateTopic}.
  *
- * @param topicId chooses among several deleted topics of that name
- * @param replicationFactor 0: as before
- * @param configs override those of the deleted topic
- * @param skipPositions whether groups get no positions in the new topic
+ * @param name the name of the deleted topic
+ * @param topicId selects one of several deleted topics that had this name
+ * @param newName the name of the topic to create
+ * @param replicationFactor the new topic's replication factor, or 0 for that of the deleted topic
+ * @param configs configs that override those of the deleted topic
+ * @param skipPositions if true, the offsets that consumer groups had committed in the deleted topic
+ *     are not restored
  */
 public record RestoreTopic(
         String name,
@@ -28,7 +34,7 @@ public record RestoreTopic(
         configs = SortedCopy.of(configs);
     }
 
-    /** Creates a request that also restores the groups' positions. */
+    /** Creates a request that also restores the consumer groups' committed offsets. */
     public RestoreTopic(
             String name,
             Optional<UUID> topicId,

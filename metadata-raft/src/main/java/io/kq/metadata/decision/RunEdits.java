@@ -18,7 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The moves that one operation starts, reverts and finds completed. One thread, used once. */
+/**
+ * Collects the changes that one operation makes to a run of the partition balancer: the
+ * reassignments (moves) that it starts, reverts, or finds completed. Not thread-safe, and used for
+ * one operation only.
+ */
 final class RunEdits {
 
     private final MetadataImage image;
@@ -43,7 +47,10 @@ final class RunEdits {
         }
     }
 
-    /** Returns false, and changes nothing, if the move is not safe. */
+    /**
+     * Starts a move, or redirects the partition's move in progress. Returns false, and changes
+     * nothing, if the move is not safe.
+     */
     boolean start(PartitionMove move) {
         Invariant.check(
                 move.after().size() == move.before().size(),
@@ -63,7 +70,10 @@ final class RunEdits {
         return true;
     }
 
-    /** Returns false, and lets the move go on, unless {@link MoveRules#canRevert} allows it. */
+    /**
+     * Reverts a partition's move. Returns false, and lets the move continue, unless {@link
+     * MoveRules#canRevert} allows it.
+     */
     boolean revert(TopicIdPartition id) {
         PartitionMove move = inProgress.get(id);
         if (move == null

@@ -12,8 +12,9 @@ import java.util.Map;
 final class SchemaTopic {
 
     /**
-     * Small segments, so that permanently deleted schemas are compacted away. A cluster's default
-     * for unclean elections must not cost it its schemas.
+     * The topic's configs. Segments are small, so that compaction soon removes permanently deleted
+     * schemas. Unclean elections are off whatever the cluster's default, because they could lose
+     * schemas.
      */
     private static final Map<String, String> CONFIGS =
             Map.of(

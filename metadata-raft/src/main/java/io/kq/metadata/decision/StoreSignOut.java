@@ -3,7 +3,8 @@ package io.kq.metadata.decision;
 import io.kq.metadata.record.SignOut;
 
 /**
- * Stores a sign-out, and returns whether anything changed. Errors: LIMIT_EXCEEDED, UPGRADE_NEEDED.
+ * Records that a user has signed out of single sign-on, which revokes their ID tokens. Returns
+ * whether anything changed. Errors: LIMIT_EXCEEDED, UPGRADE_NEEDED.
  */
 public record StoreSignOut(SignOut signOut) implements MetadataOperation<Boolean> {
     @Override

@@ -6,7 +6,15 @@ import io.kq.protocol.tier.TierId;
 import io.kq.protocol.tier.TierPointer;
 import java.util.UUID;
 
-/** A change of tiered storage that a broker asks for. Repeating one has no second effect. */
+/**
+ * A change to the metadata of tiered storage that a broker asks the controller to commit. Every
+ * change is idempotent.
+ *
+ * <p>A <i>tier</i> is the set of one topic's objects in the object store, and its <i>generation</i>
+ * is a random number that is new each time tiering is turned on. A <i>manifest</i> is an object
+ * that lists a partition's uploaded data. The partition's {@link TierPointer} in the metadata names
+ * its latest manifest, and has a <i>sequence</i> that counts them.
+ */
 public sealed interface TierCommit {
 
     /** Calls the visitor's method for this kind of commit. */
@@ -30,8 +38,8 @@ public sealed interface TierCommit {
     }
 
     /**
-     * Raises the log start offset, and creates the pointer if there is none. It keeps the sequence,
-     * so it needs no store and does not void an upload in progress.
+     * Raises the log start offset, and creates the pointer if there is none. It leaves the sequence
+     * unchanged, so it needs no new manifest and does not invalidate an upload in progress.
      */
     record AdvanceStart(TopicIdPartition partition, int leaderEpoch, long startOffset)
             implements TierCommit {
@@ -53,7 +61,10 @@ public sealed interface TierCommit {
         }
     }
 
-    /** Records the owner object that the broker has written, unless another is recorded. */
+    /**
+     * Binds the cluster to its object store, by recording the id in the owner object that the
+     * broker has written there. It has no effect if an id is already recorded.
+     */
     record ClaimStore(UUID claimId) implements TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -61,7 +72,10 @@ public sealed interface TierCommit {
         }
     }
 
-    /** The broker has compacted records of a topic that is no longer compacted. */
+    /**
+     * Reports that the broker has compacted records of a topic whose metadata does not show
+     * compaction, because it was turned off or is set only in the broker's own settings.
+     */
     record Compacted(UUID topicId) implements TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -69,7 +83,10 @@ public sealed interface TierCommit {
         }
     }
 
-    /** Purges a deleted topic, if its time is over by the controller's clock too. */
+    /**
+     * Purges a deleted topic whose data was kept for a restore, if its retention has expired by the
+     * controller's clock too.
+     */
     record Expired(UUID topicId) implements TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {
@@ -77,7 +94,10 @@ public sealed interface TierCommit {
         }
     }
 
-    /** The objects of a tier that has ended are gone. */
+    /**
+     * Reports that all objects of a tier that is no longer used have been deleted, so that its
+     * tombstone can be removed.
+     */
     record Emptied(TierId tier) implements TierCommit {
         @Override
         public <R> R accept(Visitor<R> visitor) {

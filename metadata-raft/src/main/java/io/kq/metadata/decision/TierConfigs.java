@@ -26,9 +26,11 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
     public static final TierConfigs NO_STORE = new TierConfigs(false, "delete");
 
     private static final TopicConfig ENABLE = TopicConfig.REMOTE_STORAGE_ENABLE;
+
+    /** The value of a local retention config that means "the same as the total retention". */
     private static final long AS_TOTAL = -2;
 
-    /** Keeps deleted topics for the default time. */
+    /** Creates rules that keep the data of deleted topics for the default time. */
     public TierConfigs(boolean hasStore, String defaultPolicy) {
         this(hasStore, defaultPolicy, Optional.empty());
     }
@@ -46,8 +48,10 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
     }
 
     /**
-     * Checks a change of configs, and returns what has to be recorded with it.
+     * Checks a change of configs.
      *
+     * @return the record that notes the end of the topic's compaction, if this change ends it;
+     *     otherwise empty
      * @throws RejectedException INVALID_CONFIG, UPGRADE_NEEDED
      */
     Optional<MetadataRecord> checkChange(TopicImage before, TopicImage after, MetadataImage image) {
@@ -111,8 +115,8 @@ public record TierConfigs(boolean hasStore, String defaultPolicy, Optional<Durat
     }
 
     /**
-     * Checks the local retention against the total. If the topic sets no total, each broker's
-     * default applies in any case.
+     * Checks that the local retention does not exceed the topic's total retention. If the topic
+     * sets no total, that is not checked, because each broker enforces its own default in any case.
      */
     private static void checkLocal(
             TopicConfig local, TopicConfig total, Map<String, String> configs) {

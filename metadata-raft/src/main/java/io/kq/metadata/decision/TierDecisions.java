@@ -20,10 +20,14 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Fences the commits of tiered storage. Only a partition's leader, in its epoch, changes its
- * pointer, so a new leader's image has every commit of its predecessors. A deleted topic has no
- * leaders, and any broker may commit its next manifest. Pure but for the generations that it takes
- * from the turn.
+ * Decides the brokers' changes to the metadata of tiered storage, and fences those of stale
+ * leaders. Each partition has a {@link TierPointer}, which names its latest <i>manifest</i>: the
+ * object that lists its uploaded data.
+ *
+ * <p>Only a partition's leader, in its current epoch, may change the pointer, so a new leader's
+ * image has every commit of its predecessors. A deleted topic has no leaders, so any broker may
+ * commit its next manifest. Pure, except that it draws a random <i>generation</i> from the {@link
+ * Turn} to identify the objects of a newly tiered topic.
  */
 public final class TierDecisions {
 

@@ -14,16 +14,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Keeps the copy of a topic from a restore point as a deleted topic. Pure. */
+/**
+ * Decides the steps of copying a topic from a backup restore point. The copy is recorded like a
+ * deleted topic whose data is kept in the object store, so that the ordinary restore of deleted
+ * topics can then bring it back. Pure.
+ */
 final class TopicCopyDecisions {
-    /** Longer than any copy takes. It ends the copy of a controller that failed. */
+    /**
+     * How long an incomplete copy is kept. That is longer than any copy takes, and cleans up after
+     * a controller that failed while copying.
+     */
     private static final Duration KEEP_INCOMPLETE = Duration.ofDays(7);
 
     private static final Duration KEEP_COMPLETE = Duration.ofDays(1);
 
     private TopicCopyDecisions() {}
 
-    /** One copy runs at a time, so other incomplete ones have been abandoned. */
+    /**
+     * Records a new, incomplete copy. Only one copy runs at a time, so any other incomplete one has
+     * been abandoned, and is purged.
+     */
     static Decision<UUID> begin(
             KeptTopicOperation.BeginCopy operation, MetadataImage image, Turn turn) {
         KeptTopic copy = operation.copy();

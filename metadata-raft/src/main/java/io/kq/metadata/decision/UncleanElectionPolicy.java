@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides the unclean elections that {@code unclean.leader.election.enable} allows (rule 25). They
- * lose committed records, so each condition is checked again on the image that is changed. Pure.
+ * Decides the unclean elections that {@code unclean.leader.election.enable} allows (replication
+ * rule 25). They can lose committed records, so each condition is checked again against the image
+ * at the time of the decision. Pure.
  */
 public final class UncleanElectionPolicy {
 
@@ -55,7 +56,10 @@ public final class UncleanElectionPolicy {
         return !live.isEmpty() && live.stream().noneMatch(id -> isCleanCandidate(id, partition));
     }
 
-    /** Elects the largest log of each surveyed partition that has no safe way to a leader. */
+    /**
+     * Elects the replica with the largest log in each surveyed partition for which no election
+     * without data loss is possible.
+     */
     public Decision<List<ElectionResult>> elect(List<LogSurvey> surveys, MetadataImage image) {
         PartitionEdits edits = new PartitionEdits(image);
         List<ElectionResult> results = new ArrayList<>();
@@ -100,7 +104,10 @@ public final class UncleanElectionPolicy {
                 : Optional.empty();
     }
 
-    /** The comparison of rule 24 keeps every committed record that survives, so it comes first. */
+    /**
+     * Whether a {@link LogComparison} can choose the leader. That takes precedence, because it
+     * keeps every committed record that any replica still has.
+     */
     private static boolean isDecidedByComparison(
             PartitionImage partition, List<Answer> reports, MetadataImage image) {
         if (!ElectionDecisions.waitsForUnclean(partition)) {

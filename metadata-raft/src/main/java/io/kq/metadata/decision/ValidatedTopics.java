@@ -7,7 +7,8 @@ import java.util.Map;
 
 /**
  * The validate-only topics of one request that have passed so far. They count against the partition
- * limits for the topics after them, as they would if they were created. Loop thread only.
+ * limits for the topics after them, as they would if they were created. Used only on the
+ * controller's event loop.
  */
 public final class ValidatedTopics {
 
