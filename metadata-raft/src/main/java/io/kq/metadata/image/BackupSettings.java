@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** The settings of the continuous backup on which all nodes must agree. Pure. */
+/**
+ * Reads the settings of the continuous backup to the object store, on which all nodes must agree. A
+ * <i>restore point</i> is a saved state of the cluster that can be restored. Pure.
+ */
 public final class BackupSettings {
     public static final String KEEP_DELETED = "remote.backup.keep.deleted";
     public static final String COMPACTION_WAIT = "remote.backup.compaction.wait";
@@ -27,7 +30,10 @@ public final class BackupSettings {
                 .orElse(image.cluster().hasDefault(ChangedDefault.BACKUP_KEEPS_DELETED));
     }
 
-    /** How long compaction waits for a restore point, or empty if there is no limit. */
+    /**
+     * How long compaction waits for records to be included in a restore point before it may remove
+     * them, or empty if it waits without limit.
+     */
     public static Optional<Duration> compactionWait(MetadataImage image) {
         if (!image.cluster().supports(Capability.BACKUP_SETTINGS)) {
             return Optional.empty();
@@ -41,9 +47,10 @@ public final class BackupSettings {
     }
 
     /**
-     * Whether the {@link #compactionWait} applies to a topic. The controller must know that it is
-     * compacted, so a policy that is only in a broker's file counts once that broker has reported
-     * the topic.
+     * Whether the {@link #compactionWait} limit applies to a topic, so that its compaction may pass
+     * the offsets at which a pending restore point ends (its cuts). The metadata must show that the
+     * topic is compacted, so a cleanup policy that is set only in a broker's config file counts
+     * once that broker has reported the topic.
      */
     public static boolean mayOvertakeCuts(UUID topicId, MetadataImage image) {
         Map<String, String> defaults = image.brokerConfigs().of(BrokerConfigChanged.ALL);

@@ -7,7 +7,13 @@ import io.kq.metadata.record.MetadataRecord.BalancerPolicyChanged;
 import io.kq.metadata.record.MetadataRecord.BalancerRunChanged;
 import java.util.stream.Stream;
 
-/** The balancer's replicated state. */
+/**
+ * The partition balancer's replicated state.
+ *
+ * @param policy the operator's settings
+ * @param run the current or last rebalancing, with its reassignments in progress
+ * @param pinned the partitions that the balancer must not move
+ */
 public record BalancerImage(BalancerPolicy policy, BalancerRun run, PinnedPartitions pinned) {
 
     public static final BalancerImage EMPTY =
@@ -30,7 +36,10 @@ public record BalancerImage(BalancerPolicy policy, BalancerRun run, PinnedPartit
         return new BalancerImage(policy, run, changed);
     }
 
-    /** Leaves out defaults, so that older nodes can read a snapshot taken below level 6. */
+    /**
+     * Returns the snapshot records. Defaults are left out, so that older nodes can read a snapshot
+     * taken below {@code metadata.version} 6.
+     */
     Stream<MetadataRecord> toRecords() {
         Stream.Builder<MetadataRecord> state = Stream.builder();
         if (!policy.equals(BalancerPolicy.OFF)) {

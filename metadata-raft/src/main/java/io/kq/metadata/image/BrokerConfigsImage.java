@@ -47,7 +47,7 @@ public record BrokerConfigsImage(PSortedMap<Integer, PSortedMap<String, String>>
         return Boolean.parseBoolean(of(BrokerConfigChanged.ALL).get(TierMode.BACKUP_SETTING));
     }
 
-    /** Whether the cluster backup has been turned on or off. */
+    /** Whether the cluster backup has been explicitly turned on or off. */
     public boolean hasBackupSetting() {
         return of(BrokerConfigChanged.ALL).containsKey(TierMode.BACKUP_SETTING);
     }

@@ -12,8 +12,10 @@ import java.util.Optional;
  * Asserts that a controller's decision keeps the image valid. Stateless.
  *
  * <p>A partition has one leader per leader epoch (M1), consistent ISR and ELR (M2), a leader from
- * its ISR (M3), and no replica on a controller-only node (M10). No decision may forget an unclean
- * election or a late commit, or move a tier pointer backwards.
+ * its ISR (M3), and no replica on a controller-only node (M10). The numbers refer to
+ * docs/internals/invariants.md. No decision may lower the recorded epoch of the last unclean
+ * election or late commit (a commit of records from an older leader epoch), or move a partition's
+ * position in tiered storage (its tier pointer) backwards.
  *
  * <p>These checks run before the records are written, and never when they are replayed. A committed
  * record that failed one would stop every voter at every start.

@@ -15,7 +15,7 @@ import org.pcollections.TreePMap;
 /**
  * The deleted topics that can still be restored from the object store.
  *
- * @param pointers the tier pointers of their partitions
+ * @param pointers where the uploaded data of each of their partitions is
  */
 public record KeptTopics(
         PSortedMap<UUID, KeptTopic> topics, PSortedMap<TopicIdPartition, TierPointer> pointers) {

@@ -41,7 +41,7 @@ import org.pcollections.TreePMap;
  * @param quotas the client quotas
  * @param users the SCRAM credentials and sign-outs
  * @param balancer the balancer's policy, its run and the pinned partitions
- * @param tiers the pointers of tiered partitions
+ * @param tiers the state of tiered storage
  * @param requests the responses to recent requests by request id, kept for retries
  */
 public record MetadataImage(
@@ -165,12 +165,15 @@ public record MetadataImage(
         return TierMode.of(topic.configs(), topic.internal(), brokerConfigs.backsUp());
     }
 
-    /** Whether the topic is tiered or backed up. */
+    /** Whether the topic has data in the object store, because it is tiered or backed up. */
     public boolean hasTier(TopicImage topic) {
         return tierMode(topic) != TierMode.NONE;
     }
 
-    /** The applications' topics whose new records do not reach the object store, by name. */
+    /**
+     * Returns the names of the non-internal topics whose new records are not uploaded to the object
+     * store.
+     */
     public List<String> unprotectedTopics() {
         return topics.values().stream()
                 .filter(topic -> !topic.internal() && !tierMode(topic).uploads(topic.configs()))
@@ -273,6 +276,10 @@ public record MetadataImage(
             return Optional.empty();
         }
 
+        /**
+         * Whether the batch is older than all recorded terms, and the list is full and so may have
+         * lost its term.
+         */
         public boolean mayHaveDroppedTermAt(long sequence) {
             return terms.size() == TERMS_MAX && sequence < terms.get(0).firstSequence();
         }
@@ -282,7 +289,10 @@ public record MetadataImage(
             return capability.isSupportedAt(metadataVersion());
         }
 
-        /** Whether the cluster is new enough to have the changed behavior. */
+        /**
+         * Whether a default that a release has changed applies, which it does only in clusters
+         * bootstrapped since then.
+         */
         public boolean hasDefault(ChangedDefault changed) {
             return hasDefaultsOf(changed.level());
         }

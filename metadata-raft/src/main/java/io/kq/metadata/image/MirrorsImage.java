@@ -15,7 +15,14 @@ import java.util.stream.Stream;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
-/** The mirrors and their notes. The state of a topic is in its {@link TopicImage}. */
+/**
+ * The state of the mirrors, which copy topics from other clusters. The state of each mirrored topic
+ * is in its {@link TopicImage}.
+ *
+ * @param links the mirrors by name
+ * @param notes key-value facts that a mirror must remember across controller failovers, keyed by
+ *     {@code mirror/kind/key}
+ */
 public record MirrorsImage(
         PSortedMap<String, MirrorLink> links, PSortedMap<String, MirrorNote> notes) {
 

@@ -21,10 +21,13 @@ import java.util.Optional;
  *     lost records, so they are candidates only if every ISR and ELR member is among them
  * @param uncleanElectionEpoch the leader epoch of the last election that may have lost committed
  *     records, or 0
- * @param lateCommitEpoch the last leader epoch that may have committed records from before its
- *     previous epoch, or 0. It is kept here because a restored volume cannot undo it (rule 47)
- * @param lostBeforeOffset the highest inferred log start with which a replica was elected, or 0.
- *     Such a start may come from lost segments, so it proves no deletion (rule 48)
+ * @param lateCommitEpoch the last leader epoch with a <i>late commit</i>, in which the leader may
+ *     have committed records written before the previous epoch, or 0. Elections by log comparison
+ *     need it, and it is kept here because restoring a broker's volume from an old copy cannot roll
+ *     the metadata back (replication rule 47)
+ * @param lostBeforeOffset the highest log start offset of an elected replica that had lost its
+ *     checkpoint and inferred that start from its oldest segment, or 0. The records before it may
+ *     have been lost, and not deleted on purpose (replication rule 48)
  */
 public record PartitionImage(
         List<Integer> replicas,

@@ -12,12 +12,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The default retention in a broker's own settings. From {@code metadata.version} 8 each broker
- * records it among its configs, under names that no client can set, so it is in backups and goes
- * with the broker. The built-in values are not recorded.
+ * The default retention in a broker's own config file. From {@code metadata.version} 8, each broker
+ * records it in the metadata among its dynamic configs, under names that no client can set. It is
+ * therefore included in backups, and is removed when the broker is unregistered. Values that equal
+ * the built-in defaults are not recorded.
  *
- * @param millis -1: unlimited
- * @param bytes -1: unlimited
+ * @param millis the retention time, or -1 for no limit
+ * @param bytes the retention size, or -1 for no limit
  */
 public record StaticRetention(long millis, long bytes) {
 
@@ -37,12 +38,12 @@ public record StaticRetention(long millis, long bytes) {
         bytes = Math.max(-1, bytes);
     }
 
-    /** Whether a broker config is such a record, and not a dynamic setting. */
+    /** Whether a broker config key holds a recorded static retention, and not a dynamic setting. */
     public static boolean isRecord(String key) {
         return key.startsWith(PREFIX);
     }
 
-    /** What the configs of one broker record. */
+    /** Returns the static retention that is recorded in one broker's configs. */
     public static StaticRetention recordedIn(Map<String, String> configs) {
         return BUILT_IN.overriddenBy(configs, PREFIX);
     }
@@ -106,7 +107,7 @@ public record StaticRetention(long millis, long bytes) {
         return different;
     }
 
-    /** The changes that record it for a broker. */
+    /** Returns the config changes that record this retention for a broker. */
     public List<BrokerConfigChanged> toRecords(int brokerId) {
         Map<String, String> own = settingsUnlike(BUILT_IN);
         return settings().keySet().stream()

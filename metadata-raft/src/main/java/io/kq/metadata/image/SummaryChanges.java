@@ -20,7 +20,10 @@ final class SummaryChanges {
     private long configBytes;
     private final Map<Integer, LoadChange> loadChanges = new HashMap<>();
 
-    /** The new displaced partitions of the topics in which they change. */
+    /**
+     * For each topic in which they change, the new set of displaced partitions: those that their
+     * preferred leader does not lead.
+     */
     private final Map<String, SortedSet<Integer>> displaced = new HashMap<>();
 
     private static final class LoadChange {

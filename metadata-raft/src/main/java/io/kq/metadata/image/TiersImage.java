@@ -19,12 +19,18 @@ import org.pcollections.TreePSet;
  * The state of tiered storage. It is kept apart from the topics, so that an upload changes no
  * partition epoch and wakes no client that watches the metadata.
  *
- * @param pointers the tier pointer of each partition whose leader has committed one
- * @param tombstones the tiers that have ended, and whose objects may still exist
+ * <p>A <i>tier</i> is the set of one topic's objects in the object store. It ends when tiering is
+ * turned off or the topic is purged. A partition's <i>pointer</i> says which of its offsets are
+ * uploaded, and names the object that lists them.
+ *
+ * @param pointers the pointer of each partition whose leader has committed one
+ * @param tombstones the tiers that have ended, and whose objects may still have to be deleted
  * @param claim identifies the cluster's object store, and is empty until that is first used
  * @param formerlyCompacted the ids of topics whose compaction was turned off, or is set only by a
  *     broker's own settings
- * @param restored the facts about restored topics by topic id, which outlast a topic's tier
+ * @param kept the deleted topics that can still be restored
+ * @param restored for each restored topic, by id, where its inherited records end. This is kept
+ *     even after the topic's tier has ended
  */
 public record TiersImage(
         PSortedMap<TopicIdPartition, TierPointer> pointers,

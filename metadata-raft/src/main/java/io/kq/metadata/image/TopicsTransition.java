@@ -225,7 +225,10 @@ final class TopicsTransition {
                 topic.name(), name -> new ArrayList<>(topic.partitions()));
     }
 
-    /** Ends the tiers that exist only for the backup: those of all topics that are not tiered. */
+    /**
+     * Marks for deletion the objects that exist only for the backup: those of all topics that are
+     * not tiered.
+     */
     TiersImage withoutBackups(TiersImage tiers) {
         TiersImage left = tiers;
         for (TopicImage topic : topics.values()) {

@@ -15,10 +15,13 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * The users who can log in with a password, and those who have ended a single sign-on.
+ * The users who can log in with a password (SCRAM), and those who have signed out of single
+ * sign-on.
  *
- * @param byName each user has at least one credential
- * @param decoySecret empty below {@code metadata.version} 7
+ * @param byName the credentials by user name; each user has at least one
+ * @param decoySecret the key from which nodes derive fake SCRAM salts for unknown users, so that a
+ *     client cannot tell which users exist; empty below {@code metadata.version} 7
+ * @param signOuts the last sign-out of each user
  */
 public record UsersImage(
         PSortedMap<String, PSortedMap<ScramMechanism, ScramCredential>> byName,
@@ -60,7 +63,7 @@ public record UsersImage(
                 record.present() ? signOuts.plus(user, record.signOut()) : signOuts.minus(user));
     }
 
-    /** Whether a sign-out has revoked the user's ID token of that time. */
+    /** Whether a sign-out has revoked the user's ID token that was issued at this time. */
     public boolean hasSignedOut(String user, long issuedAtMillis) {
         SignOut last = signOuts.get(user);
         return last != null && issuedAtMillis <= last.issuedAtMillis();
