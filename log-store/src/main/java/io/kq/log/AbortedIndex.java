@@ -84,7 +84,7 @@ final class AbortedIndex {
      * Caches the transactions of a segment that was just sealed, whose snapshot is not written yet.
      * Runs under the append lock.
      */
-    void sealed(Segment segment, TransactionSnapshot atEnd) {
+    void onSegmentSealed(Segment segment, TransactionSnapshot atEnd) {
         if (producers.hasTransactions()) {
             putInCache(segment, contents.truncationCounter(), atEnd);
         }

@@ -69,7 +69,7 @@ final class GuardedReads {
      * Runs an operation that reads the log's files, and returns its result. It is retried if a
      * segment was deleted meanwhile. Other failures are thrown as {@link RejectedException}.
      */
-    <T> T looking(ReadOperation<T> read) {
+    <T> T runGuarded(ReadOperation<T> read) {
         int truncationsNow = contents.truncationCounter();
         DamageHandler damageHandler = damage -> damaged(damage, truncationsNow);
         while (true) {

@@ -102,7 +102,7 @@ final class Housekeeping {
      * the last round of syncs, the next round starts at once, because crash recovery would have to
      * read them all.
      */
-    void taken(long bytes) {
+    void onBytesAppended(long bytes) {
         appendedBytes = bytes;
         if (bytes - appendedBytesAtRound > unsyncedBytesMax
                 && earlyRoundQueued.compareAndSet(false, true)) {

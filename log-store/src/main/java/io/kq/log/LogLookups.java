@@ -30,7 +30,7 @@ record LogLookups(
 
     Optional<TimestampAndOffset> byTimestamp(long timestampMillis, long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler ->
                         TimedRecords.find(reader, contents, index, timestampMillis, bound));
     }
@@ -43,7 +43,7 @@ record LogLookups(
      */
     Optional<TimestampAndOffset> maxTimestamp(long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler -> {
                     long start = contents.logStartOffset();
                     long floor =
@@ -83,7 +83,7 @@ record LogLookups(
 
     long batchTimestampAt(long offset) {
         try {
-            return reads.looking(damageHandler -> readTimestamp(offset, damageHandler));
+            return reads.runGuarded(damageHandler -> readTimestamp(offset, damageHandler));
         } catch (RejectedException e) {
             if (e.code() == ErrorCode.OFFSET_OUT_OF_RANGE) {
                 return -1;
@@ -120,7 +120,7 @@ record LogLookups(
     }
 
     long bytesFrom(long offset) {
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler -> {
                     long endOffset = contents.tail().endOffset();
                     SegmentList segments = contents.segments();
@@ -158,7 +158,7 @@ record LogLookups(
 
     int epochAt(long offset) {
         int epoch = -1;
-        for (LeaderEpochStart start : reads.looking(damageHandler -> index.epochs())) {
+        for (LeaderEpochStart start : reads.runGuarded(damageHandler -> index.epochs())) {
             if (start.startOffset() <= offset) {
                 epoch = start.leaderEpoch();
             }
@@ -171,7 +171,7 @@ record LogLookups(
         if (tail.lastLeaderEpoch() >= 0 && leaderEpoch >= tail.lastLeaderEpoch()) {
             return new EpochEnd(tail.lastLeaderEpoch(), tail.endOffset());
         }
-        List<LeaderEpochStart> starts = reads.looking(damageHandler -> index.epochs());
+        List<LeaderEpochStart> starts = reads.runGuarded(damageHandler -> index.epochs());
         long logStart = contents.logStartOffset();
         int found = -1;
         long end = logStart;
@@ -193,7 +193,7 @@ record LogLookups(
      * @throws RejectedException INVALID_ARGUMENT if no batch starts there
      */
     LogTail batchStartingAt(long offset, TopicIdPartition partition) {
-        return reads.looking(
+        return reads.runGuarded(
                         damageHandler -> Optional.ofNullable(reader.locateBatch(offset, index)))
                 .filter(found -> offset >= contents.logStartOffset())
                 .orElseThrow(

@@ -337,7 +337,7 @@ final class LogWriter {
                 active.path(), active.sizeBytes(), bytes, config.segmentBytes(), synced);
         contents.recentBytes().add(contents.tail(), run);
         try {
-            active.append(run, nowMillis, services.takenBytes().get());
+            active.append(run, nowMillis, services.appendedBytes().get());
         } catch (IOException e) {
             RejectedException rejection = writeFailed(active, e);
             // The first of several batches may be complete in the file and reappear after a crash,
@@ -359,7 +359,7 @@ final class LogWriter {
     /** Indexes a written batch and advances the log end past it. Returns whether the index grew. */
     private boolean noteAppended(RecordBatchHeader header, Segment active) {
         LogTail before = contents.tail();
-        long mark = services.takenBytes().getAndAdd(header.sizeBytes());
+        long mark = services.appendedBytes().getAndAdd(header.sizeBytes());
 
         boolean indexGrew = index.appended(header, before, active.generation(), mark);
         contents.appended(header);

@@ -30,7 +30,7 @@ public interface PartitionLog {
 
     TopicIdPartition partition();
 
-    /** The offset of the first record in the local log. A remote tier may have earlier ones. */
+    /** The offset of the first record in the local log. Tiered storage may have earlier ones. */
     long logStartOffset();
 
     /** The offset that the next record will get. */
@@ -65,7 +65,10 @@ public interface PartitionLog {
      */
     boolean isWritable();
 
-    /** Starts a scrubber scan, from the segment that contains this offset. */
+    /**
+     * Starts a scan for corruption, which the background scrubber drives, from the segment that
+     * contains this offset.
+     */
     LogScan scan(long fromOffset);
 
     /** The circuit breaker that takes the replica out of service after a bug. */
@@ -77,13 +80,19 @@ public interface PartitionLog {
     /** The log's transaction markers, last stable offset and aborted transactions. */
     TransactionLog transactions();
 
-    /** Records which history of the partition this log belongs to. */
+    /**
+     * The saved record of how far this log is known to match its leaders' logs, which elections
+     * use.
+     */
     LogHistory history();
 
     /** The operations for tiered storage. */
     LogTiering tiering();
 
-    /** Validates and rewrites batches by the current settings, before they are appended. */
+    /**
+     * Returns a validator that checks and rewrites batches according to the current settings,
+     * before they are appended.
+     */
     BatchValidator validator();
 
     /**
@@ -109,8 +118,8 @@ public interface PartitionLog {
      *
      * @return one outcome for each appended batch, at least one. The caller submits the rest again.
      * @throws io.kq.protocol.RejectedException as {@link #append}, for the first batch; nothing was
-     *     appended. If a write of several batches failed, the error is indefinite: any of them may
-     *     be in the log after a crash.
+     *     appended. If a write of several batches failed, the error is indefinite (the outcome is
+     *     unknown): any of them may be in the log after a crash.
      */
     List<AppendOutcome> appendRun(List<BatchBytes> batches, int leaderEpoch, long nowMillis);
 
@@ -131,12 +140,15 @@ public interface PartitionLog {
     /** The settings in effect. */
     LogConfig config();
 
-    /** Whether compaction may have left batches without records in it. Never blocks. */
+    /** Whether compaction may have left batches without records in this log. Never blocks. */
     default boolean mayBeCompacted() {
         return config().compacted();
     }
 
-    /** The mirror state that currently decides which appends are accepted. */
+    /**
+     * The state of the mirror that copies, or has copied, this topic from another cluster. It
+     * decides which appends are accepted. Empty if the topic was never mirrored.
+     */
     default Optional<MirroredTopic> mirror() {
         return config().mirror();
     }
@@ -193,7 +205,7 @@ public interface PartitionLog {
     /** A copy of the state of each idempotent producer that has not expired, by producer id. */
     Map<Long, ProducerState> producers();
 
-    /** Whether the batch is a retry of one that the log has. Any thread. */
+    /** Whether the batch is a producer's retry of one that the log already has. */
     boolean hasBatch(RecordBatchHeader header);
 
     /**
@@ -215,8 +227,8 @@ public interface PartitionLog {
 
     /**
      * Applies retention: deletes the oldest segments that {@code policy} allows, and advances the
-     * log start offset. A segment stays until the next one has its producer snapshot. The change is
-     * atomic in a crash. Blocking; appends continue.
+     * log start offset. A segment is deleted only once a producer snapshot exists at the start of
+     * the next one. The change is atomic in a crash. Blocking; appends continue.
      *
      * @param upperBound the high watermark; nothing above it is deleted
      * @param nowMillis the wall clock

@@ -249,15 +249,15 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public LogSlice read(long fromOffset, long upperBound, int maxBytes) {
         LogSlice slice =
-                reads.looking(
-                        damages ->
+                reads.runGuarded(
+                        damageHandler ->
                                 reader.read(
                                         fromOffset,
                                         upperBound,
                                         maxBytes,
                                         index,
                                         isHot(fromOffset),
-                                        damages));
+                                        damageHandler));
         if (slice.sizeBytes() > 0) {
             try {
                 Invariant.checkOrder(
@@ -360,7 +360,8 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public Optional<CompactionReport> compact(
             CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis) {
-        return reads.looking(damages -> compactor.compact(policy, means, upperBound, nowMillis));
+        return reads.runGuarded(
+                damageHandler -> compactor.compact(policy, means, upperBound, nowMillis));
     }
 
     @Override
@@ -431,8 +432,8 @@ final class ReplicaLog implements PartitionLog {
             return;
         }
         try {
-            reads.looking(
-                    damages -> {
+            reads.runGuarded(
+                    damageHandler -> {
                         index.drain();
                         return true;
                     });
@@ -530,7 +531,7 @@ final class ReplicaLog implements PartitionLog {
             }
             syncer.hasUnsynced(unsyncedBytes);
             flushSchedule.onAppended(config);
-            services.housekeeping().taken(services.takenBytes().get());
+            services.housekeeping().onBytesAppended(services.appendedBytes().get());
             if (unsyncedBytes > services.config().unsyncedBytesMax()
                     && syncUrgent.compareAndSet(false, true)) {
                 services.housekeeping().later(ReplicaLog.this::syncInBackground);
@@ -539,7 +540,7 @@ final class ReplicaLog implements PartitionLog {
 
         @Override
         public void rolled(Segment sealed, LogWriter.Roll roll) {
-            transactions.aborted().sealed(sealed, roll.producers().transactions());
+            transactions.aborted().onSegmentSealed(sealed, roll.producers().transactions());
             services.housekeeping().later(() -> snapshotProducers(roll));
         }
     }

@@ -68,7 +68,7 @@ final class ReplicaTiering implements LogTiering {
         Optional<ProducerTable> table =
                 atEnd.isPresent()
                         ? atEnd.map(ProducerTable::from)
-                        : reads.looking(damageHandler -> replay(offset));
+                        : reads.runGuarded(damageHandler -> replay(offset));
         return table.map(
                 found -> {
                     found.onSegmentStart(offset);

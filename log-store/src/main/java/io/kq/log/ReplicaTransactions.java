@@ -88,7 +88,7 @@ record ReplicaTransactions(
             return log.read(fromOffset, upperBound, maxBytes);
         }
         // GuardedReads turns I/O failures into errors for the client.
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler -> {
                     LogSlice slice = null;
                     while (slice == null) {

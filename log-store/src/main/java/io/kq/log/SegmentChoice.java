@@ -58,7 +58,7 @@ final class SegmentChoice {
                             () -> newestTimestamp(segments, at)));
         }
         long start = contents.logStartOffset();
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler -> {
                     try {
                         return policy.countToDelete(facts, start, upperBound, nowMillis);
@@ -84,7 +84,7 @@ final class SegmentChoice {
                             segments.endOffset(i, logEndOffset),
                             segments.all().get(i).sizeBytes(),
                             () ->
-                                    reads.looking(
+                                    reads.runGuarded(
                                             damageHandler ->
                                                     readTimestamp(segments, at, byArrival))));
         }
@@ -130,7 +130,7 @@ final class SegmentChoice {
                                     segment.baseOffset(), segment.generation() > 0)));
         }
         long compactedTo = contents.compactedTo();
-        return reads.looking(
+        return reads.runGuarded(
                 damageHandler -> {
                     try {
                         return policy.dirtyRange(sealed, compactedTo, upperBound, nowMillis);

@@ -23,8 +23,9 @@ import java.util.function.LongPredicate;
 /**
  * The services that all logs of one data directory share.
  *
- * @param takenBytes the total bytes that this process has appended to the directory. Its value when
- *     a batch was appended is that batch's <em>append mark</em>, which measures its age in bytes.
+ * @param appendedBytes the total bytes that this process has appended to the directory. Its value
+ *     when a batch was appended is that batch's <em>append mark</em>, which measures its age in
+ *     bytes.
  * @param sliceMemory the buffers for reads
  * @param syncs the fsync durations of all logs
  * @param producers the memory budget for producer state
@@ -41,7 +42,7 @@ record StoreServices(
         OpenFiles openFiles,
         IndexStore indexStore,
         Housekeeping housekeeping,
-        AtomicLong takenBytes,
+        AtomicLong appendedBytes,
         SliceMemory sliceMemory,
         Durations syncs,
         ProducerRoom producers,
@@ -86,6 +87,6 @@ record StoreServices(
 
     /** Whether a batch with this append mark is recent enough to be assumed in the page cache. */
     boolean isHot(long mark) {
-        return mark >= 0 && takenBytes.get() - mark <= config.hotBytes();
+        return mark >= 0 && appendedBytes.get() - mark <= config.hotBytes();
     }
 }
