@@ -29,7 +29,7 @@ public final class FileSlice implements LogSlice {
     private final LogFile open;
     private final BatchRange range;
     private final boolean hot;
-    private final DamageHandler damages;
+    private final DamageHandler damageHandler;
     private final SliceMemory memory;
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -46,7 +46,7 @@ public final class FileSlice implements LogSlice {
      * Creates a slice that takes over one pin of {@code file}.
      *
      * @param open the handle that the pin returned
-     * @param damages receives any corruption that {@link #verify} finds
+     * @param damageHandler receives any corruption that {@link #verify} finds
      * @param memory the pool through which {@link #verify} reads
      */
     public FileSlice(
@@ -54,13 +54,13 @@ public final class FileSlice implements LogSlice {
             LogFile open,
             BatchRange range,
             boolean hot,
-            DamageHandler damages,
+            DamageHandler damageHandler,
             SliceMemory memory) {
         this.range = range;
         this.file = file;
         this.open = open;
         this.hot = hot;
-        this.damages = damages;
+        this.damageHandler = damageHandler;
         this.memory = memory;
     }
 
@@ -113,15 +113,15 @@ public final class FileSlice implements LogSlice {
     }
 
     /**
-     * Reads and verifies the slice. With {@code sendsFile}, it keeps no copy of bytes that are in
-     * the page cache, because sendfile will send them.
+     * Reads and verifies the slice. If {@code sendsFile} is true, it keeps no copy of bytes that
+     * are in the page cache, because sendfile will send them.
      */
     private void readAndCheck(boolean sendsFile) throws IOException {
         if (content != null) {
             check(content.duplicate());
             return;
         }
-        if (pooled == null) { // A check that has failed leaves its buffer.
+        if (pooled == null) { // An earlier check that failed may have left one.
             pooled = memory.take(range.sizeBytes());
         }
         if (pooled == null) {
@@ -172,7 +172,10 @@ public final class FileSlice implements LogSlice {
         }
     }
 
-    /** Loads a hot slice into a pooled buffer, if verification has not already done so. */
+    /**
+     * Loads a hot slice (one that is likely to be in the page cache) into a pooled buffer, if
+     * verification has not already done so.
+     */
     @Override
     public @Nullable ByteBuffer inPlace(int position, int count) throws IOException {
         requireOpen();
@@ -213,13 +216,13 @@ public final class FileSlice implements LogSlice {
                         buffer);
         while (scanner.next()) {
             if (!scanner.crcMatches()) {
-                throw damages.onDamage(
+                throw damageHandler.onDamage(
                         new Damage(file.path(), scanner.position(), BatchRules.CRC_PROBLEM));
             }
         }
         String problem = scanner.problem();
         if (problem != null) {
-            throw damages.onDamage(new Damage(file.path(), scanner.endPosition(), problem));
+            throw damageHandler.onDamage(new Damage(file.path(), scanner.endPosition(), problem));
         }
     }
 
