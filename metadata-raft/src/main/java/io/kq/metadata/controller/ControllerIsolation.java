@@ -94,7 +94,7 @@ final class ControllerIsolation {
      * false again a few session timeouts after the last call, so that dead peers do not block the
      * controller forever.
      */
-    boolean isInDoubt(List<Integer> peers, long nowNanos) {
+    boolean mayBeUnreachable(List<Integer> peers, long nowNanos) {
         return lostContactWithin(peers, Reachability.DOUBT_SESSIONS, nowNanos);
     }
 

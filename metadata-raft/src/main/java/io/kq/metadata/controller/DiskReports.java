@@ -49,7 +49,7 @@ public final class DiskReports {
      * Whether the node has reported a stalled or slow disk or an overdue write, so that its threads
      * may be waiting for the disk.
      */
-    boolean isSick(int nodeId) {
+    boolean hasDiskProblem(int nodeId) {
         return isStalled(nodeId) || isSlow(nodeId) || isBlocked(nodeId);
     }
 

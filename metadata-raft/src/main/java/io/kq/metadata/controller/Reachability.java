@@ -92,7 +92,7 @@ final class Reachability {
     }
 
     void onHeartbeat(long applied, long committed, boolean fenced, long nowNanos) {
-        if (!isHeard(nowNanos)) {
+        if (!hasRecentHeartbeat(nowNanos)) {
             reachedNanos = nowNanos;
             witnessFailed = false;
             progressNanos = nowNanos;
@@ -127,7 +127,7 @@ final class Reachability {
     }
 
     /** Whether a heartbeat has arrived within the last half of a session timeout. */
-    boolean isHeard(long nowNanos) {
+    boolean hasRecentHeartbeat(long nowNanos) {
         return everHeartbeated && nowNanos - heartbeatNanos <= sessionNanos / 2;
     }
 
@@ -136,27 +136,27 @@ final class Reachability {
     }
 
     /** Whether the node has not responded to a probe for half a session timeout. */
-    boolean isOverdue(long nowNanos) {
+    boolean isProbeOverdue(long nowNanos) {
         return nowNanos - reachedNanos > sessionNanos / 2;
     }
 
     /** Whether the node sends heartbeats, but does not respond to probes or apply metadata. */
     boolean isSuspect(long nowNanos) {
-        return isHeard(nowNanos)
-                && (isOverdue(nowNanos) || heartbeatNanos - progressNanos > sessionNanos / 2);
+        return hasRecentHeartbeat(nowNanos)
+                && (isProbeOverdue(nowNanos) || heartbeatNanos - progressNanos > sessionNanos / 2);
     }
 
     /**
      * Whether it is still unknown if the node's port can be reached. This turns false after {@link
      * #DOUBT_SESSIONS} session timeouts even without a result.
      */
-    boolean isInDoubt(long nowNanos) {
+    boolean isReachabilityUnknown(long nowNanos) {
         long limitNanos = DOUBT_SESSIONS * sessionNanos;
-        if (!commonFault && isOverdue(nowNanos) && nowNanos - commonFaultNanos < limitNanos) {
+        if (!commonFault && isProbeOverdue(nowNanos) && nowNanos - commonFaultNanos < limitNanos) {
             return true;
         }
         return everReached
-                ? isOverdue(nowNanos) && nowNanos - reachedNanos < limitNanos
+                ? isProbeOverdue(nowNanos) && nowNanos - reachedNanos < limitNanos
                 : nowNanos - createdNanos < limitNanos;
     }
 
@@ -170,7 +170,8 @@ final class Reachability {
             return false;
         }
         long checkedNanos = Math.min(nowNanos - reachedNanos, nowNanos - commonFaultChangedNanos);
-        boolean pending = !isHeard(nowNanos) || checkedNanos < DOUBT_SESSIONS * sessionNanos;
+        boolean pending =
+                !hasRecentHeartbeat(nowNanos) || checkedNanos < DOUBT_SESSIONS * sessionNanos;
         return (pending && unresponsiveNanos < DEFERRAL_SESSIONS_MAX * sessionNanos)
                 || needsFencing(nowNanos);
     }
@@ -194,7 +195,7 @@ final class Reachability {
             commonFaultChangedNanos = nowNanos;
         }
         commonFault = !mayFence;
-        if (!isHeard(nowNanos)) {
+        if (!hasRecentHeartbeat(nowNanos)) {
             return;
         }
         if (isSuspect(nowNanos)) {

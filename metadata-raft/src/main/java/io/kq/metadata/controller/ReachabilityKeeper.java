@@ -125,7 +125,7 @@ final class ReachabilityKeeper {
         }
         Node node = track(broker, nowNanos);
         node.state.onHeartbeat(appliedIndex, writePath.image().index(), broker.fenced(), nowNanos);
-        if (!node.state.wasReached() && node.state.isInDoubt(nowNanos)) {
+        if (!node.state.wasReached() && node.state.isReachabilityUnknown(nowNanos)) {
             // A starting node should not wait for the next round of probes.
             probe(node);
         }
@@ -143,12 +143,12 @@ final class ReachabilityKeeper {
             return true;
         }
         if (nodeId == reachabilityPorts.nodeId()) {
-            return !isolation.isInDoubt(peers(), nowNanos);
+            return !isolation.mayBeUnreachable(peers(), nowNanos);
         }
         Node node = nodes.get(nodeId);
         return node == null
                 || (node.state.verdict().isEmpty()
-                        && !(node.state.isInDoubt(nowNanos)
+                        && !(node.state.isReachabilityUnknown(nowNanos)
                                 && atMostHalfLookUnreachable(nowNanos)));
     }
 
@@ -174,7 +174,7 @@ final class ReachabilityKeeper {
         }
         long nowNanos = ports.clock().nanoTime();
         if (nodeId == reachabilityPorts.nodeId()) {
-            return isolation.isInDoubt(peers(), nowNanos)
+            return isolation.mayBeUnreachable(peers(), nowNanos)
                     || (!otherVoters().isEmpty() && isolation.mayResignSoon(peers(), nowNanos));
         }
         Node node = nodes.get(nodeId);
@@ -297,8 +297,8 @@ final class ReachabilityKeeper {
 
     private void probeAll(long nowNanos) {
         for (Node node : nodes.values()) {
-            if (node.state.isHeard(nowNanos)) {
-                if (node.lastProbeFailed || node.state.isOverdue(nowNanos)) {
+            if (node.state.hasRecentHeartbeat(nowNanos)) {
+                if (node.lastProbeFailed || node.state.isProbeOverdue(nowNanos)) {
                     witnessesOf(node, nowNanos)
                             .forEach(witness -> probeThroughWitness(witness, node, nowNanos));
                 }
@@ -316,7 +316,7 @@ final class ReachabilityKeeper {
                     answer ->
                             isolation.onProbed(
                                     id,
-                                    answer == Answer.ANSWERED && !disks.isSick(id),
+                                    answer == Answer.ANSWERED && !disks.hasDiskProblem(id),
                                     ports.clock().nanoTime()));
         }
     }
@@ -344,8 +344,8 @@ final class ReachabilityKeeper {
      */
     private List<Node> witnessesOf(Node target, long nowNanos) {
         return nodes.values().stream()
-                .filter(node -> node.id != target.id && node.state.isHeard(nowNanos))
-                .filter(node -> !node.lastProbeFailed && !node.state.isOverdue(nowNanos))
+                .filter(node -> node.id != target.id && node.state.hasRecentHeartbeat(nowNanos))
+                .filter(node -> !node.lastProbeFailed && !node.state.isProbeOverdue(nowNanos))
                 .sorted(
                         Comparator.comparingInt((Node node) -> node.emptyWitnessResults)
                                 .thenComparing(node -> !node.hostsReplicas))
