@@ -9,7 +9,10 @@ import java.util.NavigableSet;
 import java.util.SortedSet;
 import java.util.stream.Stream;
 
-/** The names that an ACL applies to. Pure. */
+/**
+ * Matches the resource name patterns of ACLs (literal, prefixed or wildcard) against names and
+ * against each other. Pure.
+ */
 public final class AclPatterns {
 
     private AclPatterns() {}
@@ -22,7 +25,7 @@ public final class AclPatterns {
         return acl.pattern() == PatternType.LITERAL && !isWildcard(acl);
     }
 
-    /** Whether it grants something on all groups, or on all transactional ids. */
+    /** Whether the ACL allows an operation on all groups, or on all transactional ids. */
     public static boolean grantsAllApplications(AclBinding acl) {
         return acl.permission() == AclPermission.ALLOW
                 && isWildcard(acl)
@@ -30,7 +33,7 @@ public final class AclPatterns {
                         || acl.type() == ResourceType.TRANSACTIONAL_ID);
     }
 
-    /** What all of its names start with. */
+    /** Returns the prefix that every name matched by the ACL has. It is empty for a wildcard. */
     public static String prefix(AclBinding acl) {
         return isWildcard(acl) ? "" : acl.name();
     }
@@ -43,19 +46,22 @@ public final class AclPatterns {
         return acl.type() == ResourceType.TOPIC && matches(acl, topic);
     }
 
-    /** A view of the names that it applies to. Ignores the resource type. */
+    /** Returns a view of those {@code names} that the ACL matches. Ignores the resource type. */
     public static SortedSet<String> matching(AclBinding acl, NavigableSet<String> names) {
         String last = isForOneName(acl) ? acl.name() : prefix(acl) + Character.MAX_VALUE;
         return names.subSet(prefix(acl), true, last, true);
     }
 
-    /** Whether both apply to some resource. */
+    /** Whether there is a resource that both ACLs match. */
     public static boolean overlap(AclBinding one, AclBinding other) {
         return one.type() == other.type()
                 && (matches(one, prefix(other)) || matches(other, prefix(one)));
     }
 
-    /** Whether it denies something that the grant may allow. Ignores operations and hosts. */
+    /**
+     * Whether {@code acl} denies something that {@code grant} may allow. Ignores operations and
+     * hosts.
+     */
     public static boolean mayRestrict(AclBinding acl, AclBinding grant) {
         return acl.permission() == AclPermission.DENY
                 && overlap(acl, grant)
@@ -68,7 +74,7 @@ public final class AclPatterns {
                         .anyMatch(who -> who.isGroup() || who.equals(Principal.ANYBODY));
     }
 
-    /** The same rule for a single name. */
+    /** Returns a copy of the ACL that matches only this literal name. */
     public static AclBinding narrowedTo(AclBinding acl, String name) {
         return new AclBinding(
                 acl.type(),

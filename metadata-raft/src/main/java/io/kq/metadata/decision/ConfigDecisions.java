@@ -53,7 +53,7 @@ public final class ConfigDecisions {
     /**
      * Validates the whole change, and writes the configs that differ. Lowering {@code
      * min.insync.replicas} also clears the ELR of each partition whose ISR now meets it, because
-     * those replicas will miss later commits (rule 21).
+     * those replicas will miss later commits (replication rule 21).
      *
      * @param heap the heap budget that the stores on the controller's node share
      * @return the topic's id
@@ -81,8 +81,8 @@ public final class ConfigDecisions {
         }
         MetadataImage changed = ImageTransition.applyStrictly(image, records).after();
         TopicImage after = changed.topic(topic.id()).orElseThrow();
-        // A topic that an earlier version created with such lags can still change its other
-        // configs.
+        // The lags are checked only when they change, so that a topic that an earlier version
+        // created with invalid lags can still change its other configs.
         if (operation.changes().containsKey(TopicConfig.MIN_COMPACTION_LAG_MS.key())
                 || operation.changes().containsKey(TopicConfig.MAX_COMPACTION_LAG_MS.key())) {
             checkCompactionLags(after.configs());
@@ -171,7 +171,8 @@ public final class ConfigDecisions {
 
     /**
      * Stores the active controller's static {@code min.insync.replicas}. Leaders and the controller
-     * must apply the same minimum (rule 21), so no node applies the value in its own file.
+     * must apply the same minimum (replication rule 21), so no node applies the value in its own
+     * file.
      *
      * @param value {@link MinIsr#NO_DEFAULT} if the controller has none
      */
@@ -239,8 +240,9 @@ public final class ConfigDecisions {
     }
 
     /**
-     * Normalizes the values, and orders the changes as their records will be applied. An opt-out of
-     * the backup comes last, or it would end a copy that the same change turns into a tier.
+     * Normalizes the values, and orders the changes as their records will be applied. The backup
+     * setting comes last. If one change turns the topic's backup off and tiering on, the other
+     * order would discard the uploaded data in between.
      */
     private static Map<String, Optional<String>> normalized(Map<String, Optional<String>> changes) {
         Map<String, Optional<String>> normalized =

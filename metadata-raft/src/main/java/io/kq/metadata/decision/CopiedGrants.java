@@ -21,16 +21,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the grants that a mirror has copied from covering a topic that is created here. They are
- * narrowed in the batch that creates the topic, so they never apply to it. Denials are left to the
- * mirror's sync. Pure.
+ * Keeps the <i>grants</i> (ALLOW ACLs) that a mirror has copied from its source cluster from
+ * applying to a topic that is created locally. The batch that creates the topic replaces each such
+ * grant by literal ACLs for the existing topics, so it never applies to the new one. DENY ACLs are
+ * left to the mirror's periodic sync. Pure.
  */
 final class CopiedGrants {
 
-    /** What fits in one batch beside the topic. */
+    /** The most ACL records that fit in one batch together with the topic. */
     private static final int RECORDS_MAX = 10_000;
 
-    /** The accepted difference that lets the source's rules apply to this cluster's topics. */
+    /**
+     * The name of the operator's {@code --accept} option that lets the source's ACLs apply to this
+     * cluster's own topics.
+     */
     private static final String SCOPE = "scope";
 
     private final MirrorLink link;
@@ -46,7 +50,7 @@ final class CopiedGrants {
     /**
      * Returns the records that must accompany the creation of a topic.
      *
-     * @param copier the mirror whose copy it is
+     * @param copier the mirror that creates the topic, or empty for a local topic
      * @throws RejectedException FAILED_PRECONDITION if a grant cannot be narrowed
      */
     static List<MetadataRecord> withdrawFrom(
@@ -69,7 +73,8 @@ final class CopiedGrants {
         }
         List<MetadataRecord> records = new ArrayList<>();
         for (AclBinding acl : image.acls().bindings()) {
-            // The controller knows no groups, so it cannot keep such a grant for the mirror's.
+            // The controller does not know which groups exist, so it cannot narrow such a grant to
+            // the mirrored groups, and has to refuse.
             if (movedTopics.isEmpty() && AclPatterns.grantsAllApplications(acl) && isCopied(acl)) {
                 throw refusal(topic, acl, "it would also cover the applications of that topic");
             }
@@ -97,7 +102,11 @@ final class CopiedGrants {
                 .equals(Optional.of(Origin.CREATED));
     }
 
-    /** Such an application creates its further topics here, under the grants that it had. */
+    /**
+     * Whether the grant may be for an application whose topics have already been cut over to this
+     * cluster. Such an application creates its further topics here, so it keeps the grants that it
+     * had.
+     */
     private boolean servesMovedApplication(AclBinding acl) {
         return !movedTopics.isEmpty()
                 && image.acls().bindings().stream()
@@ -111,7 +120,7 @@ final class CopiedGrants {
                                                 .anyMatch(topic -> grants(other, topic)));
     }
 
-    /** Replaces it with literal ACLs, so that the existing topics keep their access. */
+    /** Replaces the grant with literal ACLs, so that the existing topics keep their access. */
     private List<MetadataRecord> narrow(AclBinding acl) {
         List<MetadataRecord> records = new ArrayList<>();
         records.add(new AclDeleted(acl));
@@ -152,7 +161,10 @@ final class CopiedGrants {
                         + " and resume.");
     }
 
-    /** Decides a grant that the mirror has found harmless to the topics that it has seen. */
+    /**
+     * Returns the records that copy a grant. The mirror has checked it against the topics that it
+     * has seen, so it is rejected if it would affect a topic that was created since.
+     */
     static List<MetadataRecord> copy(MirrorOperation.CopyGrant operation, MetadataImage image) {
         AclBinding acl = operation.acl();
         boolean overtaken =

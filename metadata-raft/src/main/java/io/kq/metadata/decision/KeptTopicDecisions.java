@@ -34,14 +34,16 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * Keeps the remote tiers of deleted topics, and restores or purges them. Pure, except that it draws
- * new topic ids.
+ * Keeps the data that deleted topics have in the object store, and restores or purges those
+ * <i>kept</i> topics. A topic's <i>tier</i> is its set of objects, and each partition has a
+ * <i>pointer</i> to its uploaded data. <i>Positions</i> are the consumer groups' committed offsets.
+ * Pure, except that it draws new topic ids.
  */
 public final class KeptTopicDecisions {
 
     /**
-     * Limited because every node holds kept topics in memory. At this or the partition limit, only
-     * kept topics without records are evicted.
+     * The most kept topics, which every node holds in memory. When this or {@link #PARTITIONS_MAX}
+     * is reached, only kept topics without records are evicted.
      */
     static final int TOPICS_MAX = 10_000;
 
@@ -51,7 +53,10 @@ public final class KeptTopicDecisions {
 
     private static final Duration DEFAULT_KEEP = Duration.ofDays(1);
 
-    /** Longer than a request takes to ask the leaders whether they have their records. */
+    /**
+     * How long a restored topic keeps the backup from being turned off. That is longer than such a
+     * request takes to ask the leaders whether they have downloaded their records.
+     */
     private static final Duration JUST_RESTORED = Duration.ofSeconds(10);
 
     private final TopicDecisions topics;
@@ -192,8 +197,9 @@ public final class KeptTopicDecisions {
     }
 
     /**
-     * A request that turns the backup off has checked that no topic is still downloading, but a
-     * restore can have overtaken it since.
+     * Rejects turning the backup off just after a topic was restored, because the backup may have
+     * its only copy. The request has already checked that no topic is still downloading, but a
+     * restore may have happened since that check.
      *
      * @throws RejectedException INVALID_CONFIG
      */

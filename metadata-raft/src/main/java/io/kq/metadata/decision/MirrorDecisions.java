@@ -26,15 +26,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Decides each {@link MirrorOperation}. Pure, except that it draws the ids of new topics. */
+/**
+ * Decides the changes to mirrors, which copy topics from another cluster (the source) into
+ * read-only local topics (the copies). Pure, except that it draws the ids of new topics.
+ */
 public record MirrorDecisions(TopicDecisions topics) {
 
-    /** Each mirror has threads and connections on every broker. */
+    /** The most mirrors in a cluster. Each has threads and connections on every broker. */
     public static final int MIRRORS_MAX = 16;
 
     /**
-     * Clients ignore leaders with a lower epoch than they have seen, so the copy's stay above the
-     * source's.
+     * How far a copy's leader epochs start above the source's. Clients that switch clusters ignore
+     * leaders with a lower epoch than they have seen, so the copy's epochs must stay higher.
      */
     static final int EPOCH_GAP = 1_000_000;
 
@@ -45,7 +48,9 @@ public record MirrorDecisions(TopicDecisions topics) {
             checkLink(put.link(), image);
             records.add(new MirrorChanged(put.link()));
             if (ProducerIdRange.lowest(image) == 0) {
-                // The source's producers may arrive before the brokers have used up their blocks.
+                // This cluster still allocates low producer ids, which the source's producers may
+                // have too. Move to the cluster's own id range now, because those producers may
+                // arrive before the brokers have used up their current blocks.
                 long first = ProducerIdRange.next(image, turn.nowMillis());
                 records.add(new MetadataRecord.ProducerIdsAllocated(first, 0, 0));
             }

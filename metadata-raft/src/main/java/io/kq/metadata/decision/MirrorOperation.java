@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A change of a mirror, which replies whether it has changed something. Each names the state that
- * it expects, so a late or repeated one is rejected or has no effect.
+ * A change to a mirror, which copies topics from another cluster (the source) into read-only local
+ * topics (the copies). The response says whether anything changed. Each operation names the state
+ * that it expects, so a late or repeated one is rejected or has no effect.
  *
- * <p>Rejections: UPGRADE_NEEDED, RESOURCE_NOT_FOUND, FAILED_PRECONDITION, LIMIT_EXCEEDED, and those
- * of topics.
+ * <p>Errors: UPGRADE_NEEDED, RESOURCE_NOT_FOUND, FAILED_PRECONDITION, LIMIT_EXCEEDED, and those of
+ * topic operations.
  */
 public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
 
@@ -25,21 +26,25 @@ public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
     }
 
     /**
-     * The topic that is copied.
+     * The topic in the source cluster.
      *
      * @param topicId empty if the source has no topic ids
-     * @param leaderEpoch the highest of its partitions
+     * @param leaderEpoch the highest leader epoch of its partitions
      */
     record Source(String mirror, String topicId, int leaderEpoch) {}
 
-    /** Creates a mirror in generation 0, or replaces the previous generation. */
+    /**
+     * Creates or updates a mirror's definition. The link's generation is a version number: it must
+     * be 0 for a new mirror, and otherwise one above the stored one.
+     */
     record PutLink(MirrorLink link) implements MirrorOperation {}
 
     /**
-     * Creates a read-only topic, perhaps in place of an earlier copy.
+     * Creates a read-only topic.
      *
-     * @param needsAcl it is rejected unless an ACL applies to it, because it would be open to
-     *     everybody
+     * @param replaced the id of an earlier copy that is deleted in the same batch, if any
+     * @param needsAcl if true, the creation is rejected unless an ACL applies to the topic, because
+     *     it would be open to everybody
      */
     record CreateCopy(
             Source source,
@@ -49,9 +54,10 @@ public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
             implements MirrorOperation {}
 
     /**
-     * Creates a valid allow ACL, unless it affects a topic that the mirror has not seen.
+     * Creates an ALLOW ACL that the caller has validated, unless it affects a topic that the mirror
+     * has not seen.
      *
-     * @param seenTopics by name
+     * @param seenTopics the local topics, by name, against which the mirror has checked the ACL
      */
     record CopyGrant(AclBinding acl, Map<String, TopicImage> seenTopics)
             implements MirrorOperation {
@@ -66,15 +72,18 @@ public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
         }
     }
 
-    /** Makes a writable topic a read-only copy, with the records that it has. */
+    /** Turns a writable local topic into a read-only copy. It keeps its records. */
     record Adopt(Source source, UUID topicId) implements MirrorOperation {}
 
     /** Adds partitions to a read-only topic. */
     record Grow(UUID topicId, int partitionCount) implements MirrorOperation {}
 
-    /** Changes the state of topics, all or none. */
+    /** Changes the mirroring state of several topics atomically. */
     record Move(List<MirroredTopic> topics) implements MirrorOperation {}
 
-    /** Writes or removes notes. */
+    /**
+     * Writes or removes notes: key-value facts that a mirror must remember across controller
+     * failovers.
+     */
     record PutNotes(List<MirrorNote> notes) implements MirrorOperation {}
 }

@@ -55,7 +55,11 @@ public final class TopicDecisions {
                 : decision;
     }
 
-    /** The caller must add the records of {@link CopiedGrants#withdrawFrom}. */
+    /**
+     * Creates a topic without adjusting the ACLs that mirrors have copied. The caller must add the
+     * records of {@link CopiedGrants#withdrawFrom}, so that those ACLs do not apply to the new
+     * topic.
+     */
     Decision<TopicCreation> createAlone(
             CreateTopic request, ValidatedTopics validated, MetadataImage image, Turn turn) {
         boolean internal = InternalTopics.isNamed(request.name());
