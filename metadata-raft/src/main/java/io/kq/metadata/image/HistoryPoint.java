@@ -5,9 +5,10 @@ import io.kq.metadata.record.ControllerTerm;
 import java.util.Optional;
 
 /**
- * A metadata batch. A rolled-back quorum uses its sequence again, but in another term. Pure.
+ * Identifies one batch of the metadata log, so that a node can later check whether the quorum still
+ * has it. A quorum whose disks were rolled back reuses sequence numbers, but in another term. Pure.
  *
- * @param term empty if the cluster records no terms
+ * @param term the controller term of the batch; empty if the cluster records no terms
  */
 public record HistoryPoint(long sequence, Optional<ControllerTerm> term) {
 
@@ -23,7 +24,12 @@ public record HistoryPoint(long sequence, Optional<ControllerTerm> term) {
         return new HistoryPoint(sequence, cluster.termAt(sequence));
     }
 
-    /** {@code current} was committed after this was seen, so it cannot merely lag. */
+    /**
+     * Checks whether the quorum's history has this batch.
+     *
+     * @param current a state that was committed after this batch was seen, so that a missing batch
+     *     is lost and not merely yet to be applied
+     */
     public Verdict in(ClusterInfo current) {
         if (current.lastBatchSequence() < sequence) {
             return Verdict.LOST;

@@ -3,31 +3,38 @@ package io.kq.metadata.image;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 
 /**
- * Where a cluster's producer ids lie. Pure.
+ * Chooses the range from which a cluster allocates producer ids. Pure.
  *
- * <p>A producer keeps its id when it arrives from another cluster, as by a DNS change, or outlives
- * a restore of the voters' volumes. If another producer had the same id, their equal batches would
- * be taken for retries. So each cluster starts at an id of its own, far above Kafka's, and its ids
- * advance with the clock.
+ * <p>A producer keeps its id when it switches over from another cluster, for example after a DNS
+ * change, or when the voters' volumes are restored from an older copy. If another producer had the
+ * same id, batches with equal sequences would be mistaken for retries and dropped. Each cluster
+ * therefore starts at an id of its own, far above Kafka's, and its ids advance with the clock.
  */
 public final class ProducerIdRange {
 
-    /** No cluster counts this far from 0. */
+    /** An id that no cluster which counts from 0, as Kafka and earlier releases do, will reach. */
     private static final long FLOOR = 1L << 40;
 
     /**
-     * Above the ids of mirroring clusters of earlier releases, and below those of restored ones.
+     * The lowest random start. It is above the ids of mirroring clusters of earlier releases, and
+     * below those of restored clusters.
      */
     private static final long START_MIN = 1L << 47;
 
     private static final long START_SPREAD = 1L << 46;
 
-    /** More than a cluster uses on average, and less than {@link #RESTORED_START_PER_MILLI}. */
+    /**
+     * How fast the ids advance with the clock. That is more than a cluster uses on average, and
+     * less than {@link #RESTORED_START_PER_MILLI}.
+     */
     private static final long IDS_PER_MILLI = 10;
 
     private static final long RESTORED_START_PER_MILLI = 1_000;
 
-    /** A cluster that was bootstrapped with an unset clock could reach a lower one. */
+    /**
+     * The lowest start that identifies a restored cluster. An ordinary cluster that was
+     * bootstrapped with an unset clock could reach a lower one.
+     */
     private static final long RESTORED_START_MIN = 1L << 48;
 
     /** 2^64 divided by the golden ratio, the usual factor of a multiplicative hash. */
@@ -53,7 +60,10 @@ public final class ProducerIdRange {
         return START_MIN + Math.floorMod(hash, START_SPREAD);
     }
 
-    /** The lowest id that brokers may hand out. They drop a block that an earlier release gave. */
+    /**
+     * Returns the lowest id that brokers may hand out. A broker discards a block below it, which an
+     * earlier release allocated.
+     */
     public static long lowest(MetadataImage image) {
         return image.nextProducerId() < FLOOR ? 0 : FLOOR;
     }
