@@ -385,6 +385,7 @@ final class ReplicaLog implements PartitionLog {
         return error;
     }
 
+    /** Truncates the log under both locks, and returns the producer state at the new end. */
     private ProducerTable cutTo(long endOffset) throws IOException {
         syncer.checkLockHeld();
         writer.checkLockHeld();
