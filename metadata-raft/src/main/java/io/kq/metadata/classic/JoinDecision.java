@@ -41,7 +41,10 @@ final class JoinDecision {
             if (error == GroupError.NONE) {
                 rejoin(group.member(caller.id()).orElseThrow());
             } else {
-                fail(error, caller.id());
+                // Kafka checks the protocols first.
+                fail(
+                        fits(caller.id()) ? error : GroupError.INCONSISTENT_GROUP_PROTOCOL,
+                        caller.id());
             }
         }
     }
