@@ -50,6 +50,7 @@ SCRIPTS = {
     "offsets-topic": ("all", "system-tests/clients/offsets-topic.sh"),
     "mirror-sources": ("all", "system-tests/mirror.sh"),
     "migration": ("all", "system-tests/migration.sh"),
+    "differential": ("all", "system-tests/differential.sh"),
     "restore-drill": ("all", "system-tests/drill/run.sh"),
     "schema-clients": ("all", "system-tests/schemas/run.sh"),
     "alerts": ("all", "deploy/monitoring/check.sh"),
