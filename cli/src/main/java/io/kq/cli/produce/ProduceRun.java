@@ -12,10 +12,12 @@ import io.kq.client.ProducerConfig;
 import io.kq.client.ProducerRecord;
 import io.kq.client.RecordMetadata;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Threads;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -240,19 +242,29 @@ final class ProduceRun {
                                         reason.definite(),
                                         reason.metadata()))
                         .withExitCode(ExitCode.FAILED);
-        if ("buffer.memory".equals(reason.metadata().get("setting"))) {
-            failure.rewriteNext(
-                    step ->
-                            "raise the buffer with --producer-property buffer.memory=67108864; the"
-                                + " topic's max.message.bytes, at most 50MiB, must allow the record"
-                                + " too");
-        }
+        sizeAdvice(reason).ifPresent(advice -> failure.rewriteNext(step -> advice));
         if (refusals.size() > 1) {
             failure.next("also check " + refusedLines(1));
         }
         return stoppedEarly && bytes.mayHaveMore()
                 ? failure.next("any lines after line " + line + " were not read")
                 : failure;
+    }
+
+    /** For a record that is too large, if raising the topic's limit would not help. */
+    private static Optional<String> sizeAdvice(RejectedException reason) {
+        if (reason.code() != ErrorCode.MESSAGE_TOO_LARGE) {
+            return Optional.empty();
+        }
+        if ("buffer.memory".equals(reason.metadata().get("setting"))) {
+            return Optional.of(
+                    "raise the buffer with --producer-property buffer.memory=67108864; the topic's"
+                            + " max.message.bytes, at most 50MiB, must allow the record too");
+        }
+        return Integer.toString(MessageLimits.BATCH_BYTES_MAX)
+                        .equals(reason.metadata().get("limit"))
+                ? Optional.of("split the record: no topic accepts more than 50MiB")
+                : Optional.empty();
     }
 
     private String refusedLines(int skipped) {
