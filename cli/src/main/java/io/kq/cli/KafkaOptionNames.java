@@ -137,7 +137,7 @@ to-datetime to-earliest to-latest to-offset topic verbose
 all-groups all-input-topics by-duration delete delete-all-internal-topics
 delete-internal-topic delete-offsets describe dry-run execute export from-file
 group input-topic list members offsets reset-offsets shift-by state timeout
-to-current to-datetime to-earliest to-latest to-offset verbose
+to-current to-datetime to-earliest to-latest to-offset topology verbose
 """),
                     Map.entry(
                             "kafka-topics",

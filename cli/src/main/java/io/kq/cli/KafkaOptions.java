@@ -124,11 +124,7 @@ final class KafkaOptions {
                 dropWithValue("--offsets", "--max-wait-ms");
             }
             case "kafka-consumer-groups", "kafka-share-groups" -> addGroupRules();
-            case "kafka-streams-groups" -> {
-                addGroupRules();
-                rewrite("--topic", "--input-topic");
-                rewrite("--all-topics", "--all-input-topics");
-            }
+            case "kafka-streams-groups" -> addStreamsGroupRules();
             case "kafka-groups" -> {
                 rewrite("--protocol=consumer,", "--consumer");
                 rewrite("--group-type=streams", "--streams");
@@ -197,6 +193,13 @@ final class KafkaOptions {
         } else if (has("--delete") || has("--delete-offsets")) {
             drop("--execute");
         }
+    }
+
+    private void addStreamsGroupRules() {
+        addGroupRules();
+        refuse("kq groups describe GROUP -o json (lists the topology's topics)", "--topology");
+        rewrite("--topic", "--input-topic");
+        rewrite("--all-topics", "--all-input-topics");
     }
 
     private boolean has(String option) {

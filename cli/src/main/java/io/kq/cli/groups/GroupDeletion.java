@@ -129,7 +129,7 @@ final class GroupDeletion {
             String group, TopicScope scope, Set<TopicPartition> partitions, boolean allowActive) {
         if (scope.all) {
             partitions.addAll(
-                    session.await(session.admin().describeGroup(group)).offsets().keySet());
+                    TopicScope.allOf(session.await(session.admin().describeGroup(group))));
         }
         return session.await(
                 allowActive

@@ -23,7 +23,9 @@ final class Notices {
         }
     }
 
-    /** What {@code kafka-streams-groups} says, and then what keeps the application from running. */
+    /**
+     * What {@code kafka-streams-groups} says before a state, and then the {@link #streamsStatus}.
+     */
     static void ofStreams(Session session, GroupDescription group) {
         if (group.members().isEmpty()) {
             session.remark(
@@ -34,7 +36,8 @@ final class Notices {
         streamsStatus(session, group);
     }
 
-    private static void streamsStatus(Session session, GroupDescription group) {
+    /** What keeps the application of a streams group from running. */
+    static void streamsStatus(Session session, GroupDescription group) {
         String name = "Streams group '" + group.listing().group() + "'";
         group.streams()
                 .filter(streams -> !streams.status().isEmpty())

@@ -89,7 +89,7 @@ final class OffsetReset {
                                             session,
                                             new RejectedException(ErrorCode.GROUP_NOT_FOUND, group),
                                             group));
-            partitions.addAll(there.offsets().keySet());
+            partitions.addAll(TopicScope.allOf(there));
         }
         return partitions;
     }

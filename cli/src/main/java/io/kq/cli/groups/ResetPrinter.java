@@ -17,6 +17,8 @@ import java.util.SortedMap;
  */
 record ResetPrinter(Session session, ResetOptions options, boolean several) {
 
+    private static final int STREAMS_WIDTH = 30;
+
     private interface Row {
         void accept(String group, TopicPartition partition, long offset);
     }
@@ -85,11 +87,12 @@ record ResetPrinter(Session session, ResetOptions options, boolean several) {
     }
 
     private void table(Map<String, SortedMap<TopicPartition, Long>> plans) {
+        int width = session.dialect().is("kafka-streams-groups") ? STREAMS_WIDTH : KafkaTable.NAME;
         KafkaTable table =
                 new KafkaTable(
                         List.of(
-                                Column.growing("GROUP"),
-                                Column.growing("TOPIC"),
+                                new Column("GROUP", width, true),
+                                new Column("TOPIC", width, true),
                                 Column.fixed("PARTITION", 10),
                                 Column.last("NEW-OFFSET")));
         forEach(

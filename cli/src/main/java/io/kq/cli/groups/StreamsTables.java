@@ -26,7 +26,7 @@ record StreamsTables(Session session, boolean verbose) {
     void members(GroupDescription group) {
         StreamsDescription streams = group.streams().orElseThrow();
         if (session.isKafkaTool()) {
-            Notices.ofStreams(session, group);
+            Notices.streamsStatus(session, group);
         } else {
             Notices.beforeDescription(session, group);
         }
@@ -104,6 +104,7 @@ record StreamsTables(Session session, boolean verbose) {
                         List.of(
                                 Column.growing("GROUP"),
                                 new Column("COORDINATOR (ID)", 25, true),
+                                Column.growing("ASSIGNOR"),
                                 Column.fixed("STATE", 25)));
         // This tool has one blank before the id.
         String coordinator =
@@ -111,7 +112,11 @@ record StreamsTables(Session session, boolean verbose) {
                         .replace("  (", " (");
         List<String> cells =
                 new ArrayList<>(
-                        List.of(group.listing().group(), coordinator, group.listing().state()));
+                        List.of(
+                                group.listing().group(),
+                                coordinator,
+                                group.assignor(),
+                                group.listing().state()));
         if (verbose) {
             columns.add(Column.fixed("GROUP-EPOCH", 15));
             columns.add(Column.fixed("TARGET-ASSIGNMENT-EPOCH", 25));
@@ -127,7 +132,7 @@ record StreamsTables(Session session, boolean verbose) {
 
     /** Only the partitions of active tasks. Without a commit, all their records count as lag. */
     void offsets(GroupDescription group) {
-        Notices.ofStreams(session, group);
+        Notices.streamsStatus(session, group);
         if (group.members().isEmpty()) {
             return;
         }

@@ -3,14 +3,17 @@ package io.kq.cli.groups;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Explanation;
 import io.kq.cli.shell.Session;
+import io.kq.client.admin.GroupDescription;
 import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** Which partitions a verb is about. */
@@ -27,6 +30,21 @@ final class TopicScope {
 
     boolean isUsed() {
         return all || !topics.isEmpty();
+    }
+
+    /**
+     * The partitions of {@code --all-topics}. It leaves out a streams group's repartition topics,
+     * whose records a reset of the input produces again.
+     */
+    static List<TopicPartition> allOf(GroupDescription group) {
+        Set<String> repartitioned =
+                group.streams().stream()
+                        .flatMap(streams -> streams.subtopologies().stream())
+                        .flatMap(subtopology -> subtopology.repartitionTopics().stream())
+                        .collect(Collectors.toSet());
+        return group.offsets().keySet().stream()
+                .filter(partition -> !repartitioned.contains(partition.topic()))
+                .toList();
     }
 
     /** By name and number; each is there. */
