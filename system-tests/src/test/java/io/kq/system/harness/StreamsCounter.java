@@ -75,6 +75,10 @@ public final class StreamsCounter implements AutoCloseable {
         return Integer.parseInt(result.substring(0, result.indexOf(' ')));
     }
 
+    private static String value(String result) {
+        return result.substring(result.indexOf(' ') + 1);
+    }
+
     /** Starts one more instance, which replaces a thread that fails. */
     public void startInstance(Path stateDirectory) {
         Properties settings = new Properties();
@@ -123,7 +127,7 @@ public final class StreamsCounter implements AutoCloseable {
         Map<String, Integer> counts = new HashMap<>();
         Set<String> processed = new HashSet<>();
         for (ConsumerRecord<String, String> result : results) {
-            String value = result.value().substring(result.value().indexOf(' ') + 1);
+            String value = value(result.value());
             int expected = counts.merge(result.key(), 1, Integer::sum);
             if (count(result.value()) != expected) {
                 violations.add(
@@ -136,10 +140,23 @@ public final class StreamsCounter implements AutoCloseable {
                 violations.add("processed, but not in the input: " + value);
             }
         }
-        required.stream()
-                .filter(value -> !processed.contains(value))
-                .forEach(value -> violations.add("not processed: " + value));
+        violations.addAll(skipped(required, results));
         return violations;
+    }
+
+    /** Only the violations of at-least-once processing. */
+    public List<String> skipped(Set<String> required) {
+        return skipped(required, read(output(id)));
+    }
+
+    private static List<String> skipped(
+            Set<String> required, List<ConsumerRecord<String, String>> results) {
+        Set<String> processed =
+                results.stream().map(result -> value(result.value())).collect(Collectors.toSet());
+        return required.stream()
+                .filter(value -> !processed.contains(value))
+                .map(value -> "not processed: " + value)
+                .toList();
     }
 
     private List<ConsumerRecord<String, String>> read(String topic) {

@@ -20,6 +20,7 @@ record ClusterProcedures(Company company, Past past) {
     void restoreVolumes() throws IOException {
         Mark snapshots = past.take(false);
         Site site = snapshots.site();
+        new Judge(company).checkCounter();
         company.stopClients(site);
         site.stop();
         Transcript.print("  " + site + ": restore all volumes from their snapshots");
@@ -30,6 +31,7 @@ record ClusterProcedures(Company company, Past past) {
             }
         }
         if (company.hasTieredTopics() || company.oneIn(3)) {
+            company.noteRestoreFromFile(site);
             Path file = site.directory.resolve("snapshot.backup");
             site.onNode(site.cluster.node(0), "server backup " + file);
             // The restore takes the objects that a purge has deleted for lost.

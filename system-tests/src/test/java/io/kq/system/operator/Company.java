@@ -27,6 +27,7 @@ final class Company implements AutoCloseable {
     private final Optional<StreamsCounter> counter;
 
     private int counterStarts;
+    private boolean counterMayRepeat;
 
     /** The topics of each name that the running consumers have seen deleted. */
     private final Map<String, Contents> deletedUnderConsumers = new HashMap<>();
@@ -65,6 +66,15 @@ final class Company implements AutoCloseable {
     /** Empty on the second cluster, and with a release that may lack streams groups. */
     Optional<StreamsCounter> counterOn(Site site) {
         return counter.filter(present -> site.equals(sites.get(0)));
+    }
+
+    /** The manual promises exactly-once processing only across a restore to a restore point. */
+    void noteRestoreFromFile(Site site) {
+        counterMayRepeat |= counterOn(site).isPresent();
+    }
+
+    boolean counterMayRepeat() {
+        return counterMayRepeat;
     }
 
     Ledger ledger() {

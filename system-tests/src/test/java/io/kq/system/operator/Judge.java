@@ -56,17 +56,26 @@ record Judge(Company company) {
         company.sites().forEach(this::checkAccess);
     }
 
-    /** Once, at the end: a result that is repeated or skipped stays in the output. */
+    /**
+     * Needed only at the end and before a restore of volumes, because a wrong result stays in the
+     * output.
+     */
     void checkCounter() {
         company.counterOn(company.sites().get(0))
                 .ifPresent(
                         counter -> {
                             Set<String> input = counter.inputValues();
-                            await(TIMEOUT, () -> counter.violations(input));
+                            boolean exact = !company.counterMayRepeat();
+                            await(
+                                    TIMEOUT,
+                                    () ->
+                                            exact
+                                                    ? counter.violations(input)
+                                                    : counter.skipped(input));
                             Transcript.print(
                                     "the Streams application has processed "
                                             + input.size()
-                                            + " records once");
+                                            + (exact ? " records once" : " records"));
                         });
     }
 

@@ -43,6 +43,16 @@ record MirrorProcedures(Company company) {
             standby.model.mirror = Mirror.COPYING;
         }
         catchUp();
+        if (company.counterOn(company.home()).isPresent()) {
+            String describe =
+                    "configs describe --entity-type groups --entity-name " + Company.COUNTER;
+            eventually(
+                    "the streams group's configs are copied",
+                    () ->
+                            standby.query(describe)
+                                    .out()
+                                    .contains("streams.session.timeout.ms=6000"));
+        }
     }
 
     /** Deletes topics that the applications have left there. */
