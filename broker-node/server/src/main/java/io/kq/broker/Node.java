@@ -149,7 +149,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         return node;
     }
 
-    /** Nothing else runs on it: a task that delays heartbeats gets this broker fenced. */
+    /**
+     * Starts an event loop for heartbeats alone, because any task that delayed them could get this
+     * broker fenced.
+     */
     private static EventLoop heartbeatLoop(FaultHandler faults, StopSequence stop) {
         EventLoop loop = EventLoop.start("kq-heartbeat", faults);
         stop.add(Stage.LOOPS, "heartbeat loop", loop);
@@ -183,7 +186,8 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                     settings.set(
                             retention.clusterSettings(delta.after()),
                             retention.nodeSettings(delta.after()));
-                    // Last, so that a default never applies in place of a stored value.
+                    // The defaults are added last, so that a default never applies in place of a
+                    // stored value.
                     settings.addDefaults(KeyCatalog.changedDefaultsOf(delta.after().cluster()));
                 });
     }

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 public final class BatchScan implements AutoCloseable {
 
     /**
-     * The read size for headers after a small batch, of less than an eighth of this. One read then
-     * covers several headers.
+     * How much is read at once when the previous batch was small (under an eighth of this size), so
+     * that one read covers several headers.
      */
     private static final int WINDOW_BYTES = 8 << 10;
 
@@ -114,7 +114,7 @@ public final class BatchScan implements AutoCloseable {
 
     /**
      * Whether the scan is empty because its records are being downloaded from remote storage. The
-     * download wakes the replica's watchers when it ends.
+     * download wakes the fetches that wait on the replica when it ends.
      */
     public boolean isPending() {
         return slice instanceof PendingSlice;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A subscription's source that is opened only after a blocking check has passed, such as the check
  * for log divergence. The check runs on a background thread, in {@link #run}. The thread that
- * drains the session calls all other methods.
+ * drains the fetch session (sends its ready records) calls all other methods.
  */
 final class CheckedSource implements CreditedSource, Runnable {
 

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Moves a subscription to a thread that may decompress large batches. Such a batch takes up to a
  * second, which would stall every connection of an event loop.
  *
- * <p>A session is drained by the thread that wakes it, so it is enough to wake it from a
- * decompression thread. If another thread is draining it at that moment, the subscription repeats
- * its request.
+ * <p>The thread that wakes a fetch session also drains it (sends its ready records), so it is
+ * enough to wake it from a decompression thread. If another thread is draining it at that moment,
+ * the subscription repeats its request.
  */
 final class DecompressionHandoff {
 

@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * The protocol layer's end of a fetch stream, which sends the session's records to the consumer.
- * Only the thread that drains the session calls it. That thread changes, but calls never overlap.
+ * Only the thread that drains the session (sends its ready records) calls it. That thread changes,
+ * but calls never overlap.
  */
 public interface FetchSink extends CreditedSession.Sink<FetchTarget> {
 

@@ -44,7 +44,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private final Runnable wake;
     private final ReadThreads background;
     private final UnpackBudget budget;
-    private final DecompressionHandoff turn;
+    private final DecompressionHandoff handoff;
 
     // The non-volatile fields below are confined to the thread that drains the session.
     private long offset;
@@ -53,7 +53,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     /** The memory reserved for the cursor's copy of its slice. */
     private UnpackBudget.Copy reservedCopy = () -> {};
 
-    /** A slice that starts with a large batch and waits for {@link #turn}. It holds no heap. */
+    /** A slice that starts with a large batch and waits for {@link #handoff}. It holds no heap. */
     private @Nullable LogSlice deferred;
 
     private @Nullable ColdRead coldRead;
@@ -84,7 +84,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
             UnpackBudget budget,
             Executor unpackers) {
         this.budget = budget;
-        this.turn = new DecompressionHandoff(unpackers, wake);
+        this.handoff = new DecompressionHandoff(unpackers, wake);
         this.replica = replica;
         this.target = target;
         this.initialStep = new LocalRead(target, replica).step();
@@ -129,7 +129,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     @Override
     public boolean hasNext() {
         if (deferred != null) {
-            return !turn.isWaiting();
+            return !handoff.isWaiting();
         }
         ColdRead inProgress = coldRead;
         if (inProgress != null) {
@@ -211,11 +211,11 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
         // Keep the slice in a field until it is decompressed, so that close() releases it.
         deferred = slice;
         reservedCopy = budget.reserveCopy(slice.sizeBytes());
-        PlainCursor unpacked = PlainCursor.unpack(budget, slice, offset, turn::isGranted);
+        PlainCursor unpacked = PlainCursor.unpack(budget, slice, offset, handoff::isGranted);
         cursor = unpacked;
         if (unpacked.endedEarly()) {
             dropCursor();
-            turn.request();
+            handoff.request();
             return 0;
         }
         deferred = null;
@@ -225,11 +225,11 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
 
     /** Returns the deferred slice, or null until the calling thread may decompress it. */
     private @Nullable LogSlice takeDeferred() {
-        if (turn.isGranted()) {
+        if (handoff.isGranted()) {
             return deferred;
         }
-        if (!turn.isWaiting()) {
-            turn.request();
+        if (!handoff.isWaiting()) {
+            handoff.request();
         }
         return null;
     }

@@ -10,7 +10,9 @@ public record LocalRead(FetchTarget target, ReadReplica replica) {
         return step().hasNews();
     }
 
-    /** Whether it reads from remote storage. */
+    /**
+     * Whether the target's offset is read from remote storage.
+     */
     public boolean isRemote() {
         return replica.reads().isRemote(target.offset());
     }

@@ -112,8 +112,8 @@ public final class PartitionReads implements AutoCloseable {
     }
 
     /**
-     * Finds the replica that serves a fetch, with {@link ReadRouting#route(String, int,
-     * java.util.UUID, ReadOptions, long)}.
+     * Finds the local replica that serves a fetch, or the remote leader. See {@link
+     * ReadRouting#route(String, int, java.util.UUID, ReadOptions, long)} for the rules.
      */
     public ReadRoute route(FetchTarget target) {
         return registry.readRouting()
@@ -150,7 +150,10 @@ public final class PartitionReads implements AutoCloseable {
         return poll(new RecordPass(List.copyOf(reads), bytesMax, budget), waitMax);
     }
 
-    /** Repeats a pass on the threads that wake it. Cancelling the result ends the wait. */
+    /**
+     * Starts a long poll that repeats {@code pass}, a read of all its partitions, whenever one of
+     * them changes. Cancelling the result ends the wait.
+     */
     public <R> CompletableFuture<R> poll(PartitionPoll.Pass<R> pass, Duration waitMax) {
         return PartitionPoll.run(pass, waitMax, registry.timers(), coldReads);
     }

@@ -3,7 +3,7 @@ package io.kq.broker.fetch;
 import java.time.Duration;
 
 /**
- * The size and time limits of a poll for slices.
+ * The size and time limits of a Kafka fetch, which reads slices of the log.
  *
  * @param bytesMin the poll waits for this many bytes; below 1, it does not wait
  * @param bytesMax the limit for all partitions together. If negative, the poll returns no records,

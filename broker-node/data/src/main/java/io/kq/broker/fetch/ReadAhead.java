@@ -19,11 +19,15 @@ import org.jspecify.annotations.Nullable;
  * consumer has one fetch in flight per broker, and would otherwise wait for that work every time.
  *
  * <p>Nothing is read ahead until the consumer has continued promptly where a slice ended, so one
- * that is slow or seeks costs no additional reads. One per connection; any thread.
+ * that is slow or seeks costs no additional reads. Each connection has one instance, which any
+ * thread may call.
  */
 public final class ReadAhead {
 
-    /** A slice holds memory and a file. A consumer that takes longer gains little from it. */
+    /**
+     * How long a slice that was read ahead is kept. It holds memory and an open file, and a
+     * consumer that takes longer gains little from it.
+     */
     static final Duration LIFETIME = Duration.ofMillis(100);
 
     static final int PARTITIONS_MAX = 8;
@@ -90,8 +94,9 @@ public final class ReadAhead {
     }
 
     /**
-     * The verified slice that a read with these arguments returns, for the caller to close. Blocks
-     * while it is being read. The caller has checked that the offset may still be served.
+     * Returns the slice that was read ahead and verified for this request. The caller must close
+     * it. Blocks while it is being read. The caller has checked that the offset may still be
+     * served.
      *
      * @return null if it was not read ahead
      */
@@ -143,7 +148,7 @@ public final class ReadAhead {
             }
             SliceReader reader = new SliceReader(List.of(request), limits, null, true);
             LogSlice read = reader.read(true).orElseThrow().get(0).slice();
-            // A hot slice was not verified.
+            // A slice from the page cache ("hot") has had no CRC check, so it is not kept.
             if (read.sizeBytes() > 0 && !read.isHot()) {
                 slice = read;
             } else {

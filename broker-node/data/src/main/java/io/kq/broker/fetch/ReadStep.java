@@ -30,7 +30,10 @@ import java.util.function.Supplier;
 record ReadStep(
         ReadReplica replica, long offset, int leaderEpoch, int lastEpoch, Isolation isolation) {
 
-    /** A later read of the same consumer, whose position needs no further check. */
+    /**
+     * Returns a later read of the same consumer. It has no epochs, because the consumer's position
+     * was already checked.
+     */
     ReadStep at(long laterOffset) {
         return new ReadStep(
                 replica, laterOffset, FetchTarget.NO_EPOCH, FetchTarget.NO_EPOCH, isolation);
@@ -105,9 +108,9 @@ record ReadStep(
     }
 
     /**
-     * Takes ownership of a located slice, and checks its CRCs unless it is hot. If the slice is
-     * corrupt, returns only its first batch, so that a consumer gets every batch before the
-     * corruption.
+     * Takes ownership of a located slice, and checks its CRCs unless it is hot (recent data in the
+     * page cache). If the slice is corrupt, returns only its first batch, so that a consumer gets
+     * every batch before the corruption.
      *
      * @param sendsFiles whether the caller can send the slice with sendfile
      * @throws RejectedException STORAGE_FAULT if the first batch is corrupt or unreadable

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pass of a unary gRPC fetch. It copies records to the heap as soon as one partition has data
- * or an error. It always reads on a background thread, because it may have to decompress them.
+ * Reads all partitions of a unary gRPC fetch, once for each attempt of its {@link PartitionPoll}.
+ * It copies records to the heap as soon as one partition has data or an error. It always reads on a
+ * background thread, because it may have to decompress them.
  *
  * @param bytesMax the limit for all partitions together
  */

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The pass of a Kafka fetch, which returns one read of log slices for each request, in order. It
- * waits until there are enough bytes or an error. Hot data and finished read-aheads are served on
- * the poll's loop, because a hand-off to another thread takes far longer than such a read.
+ * Reads all partitions of a Kafka fetch, once for each attempt of its {@link PartitionPoll}, and
+ * returns log slices in the order of the requests. The poll waits until there are enough bytes or
+ * an error. Data in the page cache and finished read-aheads are served on the poll's loop, because
+ * a hand-off to another thread takes far longer than such a read.
  */
 record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead)
         implements PartitionPoll.Pass<List<SliceRead>> {

@@ -4,7 +4,7 @@ import io.kq.broker.partition.Isolation;
 import io.kq.broker.partition.ReadReplica;
 
 /**
- * One partition of a poll for slices.
+ * One partition of a Kafka fetch, which reads slices of the log without copying them.
  *
  * @param bytesMax the partition's limit, which only the first batch of the whole poll may exceed
  * @param lastEpoch the leader epoch of the record before {@code offset}; negative if unknown
@@ -13,8 +13,8 @@ public record SliceRequest(
         ReadReplica replica, long offset, int bytesMax, int lastEpoch, Isolation isolation) {
 
     /**
-     * Omits the consumer's leader epoch, which the request layer has checked by Kafka's stricter
-     * rule.
+     * Returns the read of this partition. It omits the consumer's leader epoch, which the request
+     * layer has already checked by Kafka's stricter rule.
      */
     ReadStep step() {
         return new ReadStep(replica, offset, FetchTarget.NO_EPOCH, lastEpoch, isolation);
