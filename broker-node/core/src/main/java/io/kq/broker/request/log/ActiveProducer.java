@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * An idempotent or transactional producer of a partition, as every in-sync replica describes it.
+ * The state of an idempotent or transactional producer in a partition, as DescribeProducers reports
+ * it. Every in-sync replica reports the same values.
  *
  * @param lastSequence -1 if it has no record in this epoch
  * @param lastTimestampMillis the largest timestamp in its last batch or marker; -1 if that is
@@ -24,8 +25,9 @@ public record ActiveProducer(
 
     /** Lists the producers of a log, sorted by id. Blocks. */
     static List<ActiveProducer> of(PartitionLog log) {
-        // Read the states first. If a transaction ends between the two reads, their epochs are then
-        // too old to abort the producer's next transaction.
+        // Read the producer states before the open transactions. If a transaction ends between the
+        // two reads, the reported epochs are then too old for an abort to hit the producer's next
+        // transaction.
         Map<Long, ProducerState> states = log.producers();
         Map<Long, Long> open = log.transactions().openTransactions();
         return states.entrySet().stream()

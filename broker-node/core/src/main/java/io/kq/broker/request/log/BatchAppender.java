@@ -30,7 +30,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class BatchAppender {
 
-    /** Kept small, because the rest of a write is attempted again after each rejected batch. */
+    /**
+     * The most batches in one write. It is small because the rest of a write is attempted again
+     * after each rejected batch.
+     */
     private static final int WRITE_BATCHES_MAX = 16;
 
     private final LogResources resources;
@@ -129,9 +132,10 @@ public final class BatchAppender {
     }
 
     /**
-     * Validates a batch that is too expensive for an event loop, waits until the schema rules and
-     * the holders admit it, and appends it in an iteration of its own. Call it on a worker, and do
-     * not use this appender until the result completes.
+     * Validates a batch that is too expensive for an event loop, waits until it has passed the
+     * schema rules and every {@link io.kq.broker.partition.Holder} (a component that keeps records
+     * beyond retention) is prepared for it, and appends it in an iteration of its own. Call it on a
+     * worker, and do not use this appender until the result completes.
      *
      * @throws RejectedException the batch is invalid. As with a failed result, its listener is not
      *     called.
@@ -164,7 +168,10 @@ public final class BatchAppender {
         }
     }
 
-    /** The node's own max.message.bytes can allow a batch that an older follower cannot receive. */
+    /**
+     * Rejects a batch that a follower of an older version could not receive, even if this node's
+     * max.message.bytes allows it.
+     */
     private void requireReplicable(BatchBytes batch) {
         int limit = MessageLimits.ORDINARY_BATCH_BYTES_MAX;
         if (batch.sizeBytes() > limit

@@ -52,7 +52,8 @@ final class HeldBatches {
     /**
      * Queues a copy of the batch. Its listener receives the outcome on another thread.
      *
-     * @param slow see {@link io.kq.log.BatchValidator#isSlow}
+     * @param slow whether validation is expensive, so that it runs in the separate pool for such
+     *     batches
      * @throws RejectedException OVERLOADED; the listener is not called
      */
     void add(PartitionLeader leader, Append append, boolean slow) {

@@ -17,8 +17,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Finds the commit markers that bumped their producer's epoch and are that producer's last entry in
- * a partition. A marker is written only after the transaction's outcome is decided, so an
- * unreplicated marker counts too. Any thread may call it.
+ * a partition. Such a marker proves that the transaction committed, even where another partition
+ * has lost its marker. A marker is written only after the outcome is decided, so an unreplicated
+ * marker counts too. Any thread may call it.
  */
 public final class LastCommits {
     private final LogResources resources;

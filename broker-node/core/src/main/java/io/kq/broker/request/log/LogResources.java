@@ -13,7 +13,12 @@ import io.kq.protocol.record.BatchBytes;
 import io.kq.runtime.Clock;
 import java.util.concurrent.CompletableFuture;
 
-/** The node-wide dependencies that the operations of this package share. */
+/**
+ * The node-wide dependencies that the operations of this package share.
+ *
+ * @param gate validates produced batches against their topic's schema rules, and provides the
+ *     worker threads for slow checks
+ */
 record LogResources(
         PartitionRegistry registry,
         MetadataSource metadata,
@@ -23,8 +28,13 @@ record LogResources(
         SchemaGate gate) {
 
     /**
-     * Completes on a worker once the schema rules and the holders allow the append of a validated
-     * batch. Call it on a worker.
+     * Runs the slow checks that precede the append of a validated batch. It first applies the
+     * topic's schema rules. It then waits until the components that protect records from retention,
+     * such as share groups, have stored what they need to protect this batch. Call it on a worker
+     * thread.
+     *
+     * @return completes on a worker thread when the batch may be appended, or fails with its
+     *     rejection
      */
     CompletableFuture<?> admit(PartitionLeader leader, BatchBytes batch) {
         LogHolds holds = leader.reads().holds();
@@ -36,9 +46,9 @@ record LogResources(
     }
 
     /**
-     * Checks that {@code metadata.version} allows transactions. An older node would replicate
-     * transactional batches without tracking them, and would append forwarded plain records outside
-     * their transaction.
+     * Checks that {@code metadata.version} allows transactions. Below that version the cluster may
+     * have nodes of an older release. Such a node would replicate transactional batches without
+     * tracking them, and would append forwarded plain records outside their transaction.
      *
      * @throws RejectedException UPGRADE_NEEDED
      */

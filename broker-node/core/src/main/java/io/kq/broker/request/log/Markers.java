@@ -39,7 +39,10 @@ public final class Markers {
         this.resources = resources;
     }
 
-    /** Implements {@link MarkerWriter#write}. */
+    /**
+     * Writes a marker on the partition's leader, locally or through {@code remote}. The contract is
+     * that of {@link MarkerWriter#write}.
+     */
     CompletableFuture<Void> write(
             TopicIdPartition partition,
             TransactionMarker marker,
@@ -60,7 +63,10 @@ public final class Markers {
         }
     }
 
-    /** As {@link MarkerWriter#write}, for a coordinator on another node. */
+    /**
+     * Writes a marker for a coordinator on another node. Fails with NOT_LEADER if another node
+     * leads the partition, and otherwise follows {@link MarkerWriter#write}.
+     */
     public CompletableFuture<Void> writeLocally(
             TopicIdPartition partition, TransactionMarker marker, boolean epochBumped) {
         return appendIfLeader(partition, marker, new AppendOrigin.Coordinator(epochBumped));
@@ -79,9 +85,9 @@ public final class Markers {
                         .log()
                         .endOffsetForEpoch(outcome.leaderEpoch())
                         .endOffset();
-        // Keep the producer epoch: a bumped one would make a CommitSearch infer a commit in all
-        // partitions. The coordinator epoch is at most that of the lost marker, so later markers
-        // are still accepted.
+        // Keep the producer epoch. CommitSearch takes a marker with a bumped epoch as proof that
+        // the transaction committed in all partitions. The coordinator epoch is at most that of the
+        // lost marker, so later markers are still accepted.
         TransactionMarker marker =
                 new TransactionMarker(
                         open.producerId(),

@@ -50,8 +50,8 @@ public record PartitionRef(@Nullable String topic, @Nullable UUID topicId, int p
     }
 
     /**
-     * Lets a hash map order colliding keys. Clients choose the names, and could otherwise slow it
-     * down with equal hash codes.
+     * Makes references comparable, so that a hash map can keep colliding keys in a tree. Clients
+     * choose the names, and could otherwise slow the map down with equal hash codes.
      */
     @Override
     public int compareTo(PartitionRef other) {

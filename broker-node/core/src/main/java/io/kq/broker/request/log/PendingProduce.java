@@ -223,7 +223,8 @@ public final class PendingProduce {
 
         @Override
         public void onRejected(RejectedException rejection) {
-            // Any error counts: clients also resend a damaged batch, and split a large one.
+            // Every error is recorded, not only retriable ones, because clients also resend a
+            // damaged batch and split a large one.
             if (header != null && header.isIdempotent()) {
                 rejectedSequences.onRejected(partition(), header);
             }

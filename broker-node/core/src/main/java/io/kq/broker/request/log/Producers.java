@@ -97,8 +97,9 @@ public final class Producers {
     }
 
     private static void addOpen(PartitionLog log, List<OpenTransaction> open) {
-        // Read the states first. If a transaction ends between the two reads, their epochs are then
-        // too old to abort the producer's next transaction.
+        // Read the producer states before the open transactions. If a transaction ends between the
+        // two reads, the reported epochs are then too old for an abort to hit the producer's next
+        // transaction.
         Map<Long, ProducerState> states = log.producers();
         log.transactions()
                 .openTransactions()

@@ -11,8 +11,8 @@ import java.util.Map;
  * <p>Kafka accepts any first sequence from a producer, and clients rely on that when a topic is
  * recreated. But if an earlier batch still awaits its retry, accepting a later one reorders
  * records, and the earlier one is then rejected permanently (KAFKA-14359). Clients retry only when
- * all their earlier batches have an outcome, and start with the oldest. So no batch precedes one
- * whose sequence is at most the last rejected one.
+ * all their earlier batches have an outcome, and start with the oldest. A batch whose sequence is
+ * at most the last rejected one is therefore the producer's oldest, and is safe to accept.
  */
 final class RejectedSequences {
     private static final int ENTRIES_MAX = 8192;
@@ -31,7 +31,9 @@ final class RejectedSequences {
         }
     }
 
-    /** An idempotent batch got an error, after which its client may send it again. */
+    /**
+     * Records that an idempotent batch was rejected, so its client may send it again.
+     */
     synchronized void onRejected(PartitionRef partition, RecordBatchHeader header) {
         last.put(Key.of(partition, header), header.baseSequence());
         if (last.size() > ENTRIES_MAX) {

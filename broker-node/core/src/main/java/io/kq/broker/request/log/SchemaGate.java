@@ -29,14 +29,19 @@ import java.util.function.Supplier;
  */
 final class SchemaGate {
 
-    /** What an event loop may decompress for one batch. */
+    /**
+     * The most bytes that an event loop may decompress for one batch.
+     */
     private static final int INLINE_BYTES_MAX = 1 << 20;
 
     private final MetadataSource metadata;
     private final Executor workers;
     private final Executor costlyWorkers;
 
-    /** Until the node has a registry, batches for topics with rules are rejected as retriable. */
+    /**
+     * Supplies the schema registry. Until that has started, it throws a retriable error for batches
+     * of topics that have schema rules.
+     */
     private volatile Supplier<RecordSchemas> schemas =
             () -> {
                 throw new RejectedException(ErrorCode.NOT_READY, "the schema registry is starting");

@@ -6,7 +6,8 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The calls of a partition leader to the transaction coordinator, like Kafka's AddPartitionsToTxn
+ * Adds a partition to a producer's transaction ("enlists" it), or verifies that it is part of it. A
+ * partition leader makes this call to the transaction coordinator, like Kafka's AddPartitionsToTxn
  * between brokers. Any thread may call it, and it never blocks.
  */
 @FunctionalInterface

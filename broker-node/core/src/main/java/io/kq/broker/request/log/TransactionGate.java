@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionGate {
 
-    /** A producer has up to five batches in flight, and may resend them on new connections. */
+    /**
+     * The most batches in one lane. A producer has up to five batches in flight, and may resend
+     * them on new connections.
+     */
     static final int LANE_BATCHES_MAX = 64;
 
     /** The estimated memory of a held batch, in addition to its bytes. */
