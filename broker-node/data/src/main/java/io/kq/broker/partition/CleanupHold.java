@@ -9,9 +9,10 @@ import io.kq.protocol.mirror.MirroredTopic;
 import java.util.List;
 
 /**
- * Suspends the cleanup of a mirrored topic whose source may have changed its configs since they
- * were copied. The note has the configs that it doubts, so an operator who changes one ends the
- * hold at once. Pure.
+ * Suspends retention and compaction of a mirrored topic after a failover, because the source may
+ * have changed its cleanup configs since they were last copied. The suspension is stored as a
+ * {@link MirrorNote} in the metadata, with the config values at that time. It ends as soon as an
+ * operator changes one of those configs. Pure.
  */
 public final class CleanupHold {
 
@@ -27,7 +28,9 @@ public final class CleanupHold {
 
     private CleanupHold() {}
 
-    /** The note that holds the topic under its present configs. */
+    /**
+     * Returns the note that suspends cleanup for as long as the topic keeps its current configs.
+     */
     public static MirrorNote note(TopicImage topic) {
         return MirrorNotes.failoverHold(topic.id())
                 .note(topic.mirror().orElseThrow().mirror(), configs(topic));
@@ -40,15 +43,18 @@ public final class CleanupHold {
         }
         return image.mirrors()
                 .note(copy.mirror(), MirrorNotes.failoverHold(topic.id()))
-                .filter(doubted -> isUnchanged(topic, doubted))
+                .filter(notedValues -> isUnchanged(topic, notedValues))
                 .isPresent();
     }
 
-    /** Whoever lifts a retention limit wants to keep records, so that starts no compaction. */
-    private static boolean isUnchanged(TopicImage topic, List<String> doubted) {
+    /**
+     * Whether the configs still have the noted values. A change to unlimited does not count: an
+     * operator who lifts a retention limit wants to keep records, so it must not start compaction.
+     */
+    private static boolean isUnchanged(TopicImage topic, List<String> notedValues) {
         for (int i = 0; i < CONFIGS.size(); i++) {
             String value = value(topic, CONFIGS.get(i));
-            if (!value.equals(doubted.get(i)) && !value.equals(UNLIMITED)) {
+            if (!value.equals(notedValues.get(i)) && !value.equals(UNLIMITED)) {
                 return false;
             }
         }

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How far retention or compaction may go in one partition, and who stops it there. Pure.
+ * The offset up to which retention or compaction may remove records from one partition. The topic's
+ * configs set an upper limit, and each {@link Hold}, such as that of a share group with unfinished
+ * records, can lower it. Pure.
  *
- * @param start the records before it are gone already
- * @param policyEnd how far the topic's configs alone would go
+ * @param start the records before this offset are already removed
+ * @param policyEnd the offset up to which the topic's configs alone would remove records
  */
 public record CleanupPlan(long start, long policyEnd, List<Hold> holds) {
 
@@ -23,7 +25,10 @@ public record CleanupPlan(long start, long policyEnd, List<Hold> holds) {
         return Math.max(start, limit().map(Hold::offset).orElse(policyEnd));
     }
 
-    /** The hold that ends the plan; empty if the policy does. */
+    /**
+     * The hold with the lowest offset among those that keep records; empty if only the topic's
+     * configs limit the cleanup.
+     */
     public Optional<Hold> limit() {
         return holds.stream()
                 .filter(this::keepsRecords)

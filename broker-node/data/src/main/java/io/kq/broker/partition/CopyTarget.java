@@ -5,18 +5,30 @@ import io.kq.protocol.record.BatchBytes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** An elected replica that downloads the backup of its partition. Never blocks. */
+/**
+ * The log of an elected replica, as the destination of a download of its partition's backup. No
+ * method blocks.
+ */
 public interface CopyTarget {
 
-    /** The offsets of its log. */
+    /**
+     * The log's start and end offsets.
+     */
     LogEnds ends();
 
-    /** False if the log has turned out not to fit the backup. */
+    /**
+     * Whether the download may continue at the log's end. False if the log has turned out not to
+     * match the backup.
+     */
     boolean mayResume();
 
-    /** Replaces the log with an empty one. */
+    /**
+     * Replaces the log with an empty one that starts at {@code offset}.
+     */
     void restartAt(long offset);
 
-    /** Completes when the batches are no longer needed. */
+    /**
+     * Appends downloaded batches. The result completes when their bytes are no longer needed.
+     */
     CompletableFuture<?> append(List<BatchBytes> batches, long nowMillis);
 }

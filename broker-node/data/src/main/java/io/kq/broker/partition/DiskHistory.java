@@ -10,7 +10,9 @@ import java.util.OptionalLong;
  */
 public interface DiskHistory {
 
-    /** Remembers nothing. A rollback is a fault. */
+    /**
+     * Stores nothing, and throws if a rollback is detected.
+     */
     DiskHistory NONE = new DiskHistory() {};
 
     /** Reads the saved position from each directory that has one. Blocking. */
@@ -21,7 +23,10 @@ public interface DiskHistory {
     /** Writes the position to each directory. Blocking; one call at a time. */
     default void write(SeenMetadata seen) {}
 
-    /** The broker epoch under which all directories were closed cleanly. */
+    /**
+     * The broker epoch of the process that closed all directories cleanly; empty after an unclean
+     * shutdown.
+     */
     default OptionalLong cleanBrokerEpoch() {
         return OptionalLong.empty();
     }
@@ -34,7 +39,9 @@ public interface DiskHistory {
     /** Called when the metadata has passed the check, so that replicas may take their roles. */
     default void onAdmitted() {}
 
-    /** The node must stop. Called at most once. */
+    /**
+     * Called at most once, when a rollback is detected. The node must then stop.
+     */
     default void onRollback(String evidence) {
         throw new IllegalStateException("the metadata was rolled back: " + evidence);
     }

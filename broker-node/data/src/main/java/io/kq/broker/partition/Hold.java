@@ -3,7 +3,8 @@ package io.kq.broker.partition;
 import java.util.Locale;
 
 /**
- * One holder's claim on the records of a partition.
+ * A claim that keeps records of a partition from being removed by retention or compaction, for
+ * example by a share group that has not finished them.
  *
  * @param name of the share group or mirror, or the id of the broker; otherwise empty
  * @param offset the first record that must stay, or {@link #UNKNOWN}
@@ -11,7 +12,9 @@ import java.util.Locale;
  */
 public record Hold(Kind kind, String name, long offset, boolean keepsTombstones) {
 
-    /** The holder cannot be asked, so every record stays. */
+    /**
+     * The offset of a hold whose owner could not be asked, so that every record is kept.
+     */
     public static final long UNKNOWN = -1;
 
     /** The offset of a hold that keeps only tombstones. */
@@ -23,13 +26,18 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         SHARE_GROUP,
         /** Scheduled jobs that no share group reads yet. */
         UNCLAIMED_JOBS,
-        /** A mirror, whose source may still have the records. */
+        /**
+         * A mirror, whose source cluster may still have the records.
+         */
         MIRROR,
         /** The continuous backup, which has yet to copy them. */
         BACKUP,
         /** A replica that is out of sync. */
         REPLICA,
-        /** Whoever the next check finds. These records are newer than the last one. */
+        /**
+         * The records are newer than the last check for holds, so they are kept until the next
+         * check.
+         */
         UNCHECKED;
 
         /** The public name, such as {@code share_group}. */
@@ -46,7 +54,9 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         return offset != UNKNOWN;
     }
 
-    /** The same holder's claim from a later offset on. */
+    /**
+     * Returns this hold with its offset raised to at least {@code later}.
+     */
     public Hold notBefore(long later) {
         return later > offset ? new Hold(kind, name, later, keepsTombstones) : this;
     }

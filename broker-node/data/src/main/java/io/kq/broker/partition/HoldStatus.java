@@ -4,10 +4,11 @@ import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.TopicPartition;
 
 /**
- * A hold that kept records of a partition when its leader last checked.
+ * A {@link Hold} that kept records from retention or compaction when the partition's leader last
+ * checked.
  *
- * @param compaction whether it stops compaction, and not retention
- * @param bytes of the leader's segments that wait for it
+ * @param compaction true if it limits compaction, false if it limits retention
+ * @param bytes the size of the leader's segments that it keeps from cleanup
  */
 public record HoldStatus(
         TopicIdPartition id, TopicPartition partition, Hold hold, boolean compaction, long bytes) {}

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * after that loop has ended. Getters such as {@link #leader} may be called from any thread.
  *
  * <p>Invariants: it never leads and follows at once, and leads only in the epoch in which the image
- * elects this node (R16).
+ * elects this node (invariant R16 in docs/internals/invariants.md).
  */
 final class HostedPartition {
 
@@ -169,7 +169,10 @@ final class HostedPartition {
         return follower;
     }
 
-    /** Serves consumers from this replica in the leader's place. Any thread. */
+    /**
+     * The reads that this replica serves in the leader's place, as an in-sync follower or without
+     * controller contact. Any thread.
+     */
     StandInReads standIn() {
         return standIn;
     }
@@ -240,7 +243,9 @@ final class HostedPartition {
         return failed;
     }
 
-    /** Any thread. */
+    /**
+     * Whether the log is opening, open or out of service. Any thread.
+     */
     ReplicaCondition condition() {
         PartitionFollower following = follower;
         if (following != null && following.isHalted()) {
@@ -278,8 +283,8 @@ final class HostedPartition {
 
     /**
      * Fails the replica if a read has found its log damaged. A leader instead keeps serving the
-     * intact records until another replica leads. A replica whose breaker has tripped stops at once
-     * in any role, and keeps its files.
+     * intact records until another replica leads. A replica that has hit a bug, which trips its
+     * log's breaker, stops at once in any role, and keeps its files.
      */
     void checkDamage() {
         PartitionLog opened = log().orElse(null);
@@ -466,7 +471,9 @@ final class HostedPartition {
         standIn.tick();
     }
 
-    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
+    /**
+     * Tells the replica whether this node has had no controller contact for a session timeout.
+     */
     void updateControllerLost(boolean lost) {
         if (leader != null) {
             leader.updateControllerLost(lost);

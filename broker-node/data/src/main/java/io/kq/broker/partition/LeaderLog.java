@@ -25,14 +25,16 @@ import org.jspecify.annotations.Nullable;
  * epoch. Any thread may call it.
  *
  * <p>A <em>stand-in</em>, a replica that serves consumers in the leader's place, has one too
- * ({@link #standingIn}), and publishes to it as much of the leader's high watermark as it knows.
+ * ({@link #standingIn}), whose high watermark is the latest one that the replica knows.
  *
- * <p>Reads and lookups below the local start can miss the cache: see {@link TieredLog}.
+ * <p>Reads and lookups below the local log start go to remote storage, and throw if the data must
+ * first be downloaded ({@link TieredLog}).
  *
  * <p>Invariants of an active leader: {@code last stable offset <= high watermark <= log end}, and
  * neither of the first two decreases. Consumers get no high watermark until it reaches the start of
- * the epoch, because the previous leader may have reported a higher one (R5). A stand-in or a
- * resigned leader is exempt, because its log can be truncated at any time.
+ * the epoch, because the previous leader may have reported a higher one (invariant R5 in
+ * docs/internals/invariants.md). A stand-in or a resigned leader is exempt, because its log can be
+ * truncated at any time.
  */
 public final class LeaderLog {
 
@@ -44,8 +46,8 @@ public final class LeaderLog {
     private final ReadSource source;
 
     /**
-     * The high watermark, or -1 while it must be hidden from consumers (R5). Written under the
-     * lock, and read by any thread. Never decreases.
+     * The high watermark, or -1 while it must be hidden from consumers. Written under the lock, and
+     * read by any thread. Never decreases.
      */
     private volatile long readableEnd = -1;
 
@@ -61,7 +63,9 @@ public final class LeaderLog {
 
     private volatile TieredLog tiered;
 
-    /** No controller responds, so another node may lead and have more records (rule 28). */
+    /**
+     * True while no controller responds, so that another node may lead and have more records.
+     */
     private volatile boolean controllerLost;
 
     /** The error for requests after the epoch has ended, else null. Set once. */
@@ -90,7 +94,10 @@ public final class LeaderLog {
         publishStable(log.transactions().lastStableOffset(highWatermark), highWatermark);
     }
 
-    /** For consumers only. No offset counts as this epoch's, since its start is not known here. */
+    /**
+     * Creates the view of a replica that serves consumers in the leader's place. No offset counts
+     * as written in the current epoch, because only the leader knows where that epoch starts.
+     */
     static LeaderLog standingIn(
             TopicPartition partition, int leaderEpoch, PartitionLog log, ReadSource source) {
         LeaderTerm term = new LeaderTerm(-1, leaderEpoch, Long.MAX_VALUE, false);
@@ -140,7 +147,10 @@ public final class LeaderLog {
         }
     }
 
-    /** Retention and DeleteRecords do not wait for transactions, so the log start can be later. */
+    /**
+     * Returns the last stable offset, but at least the log start: retention and DeleteRecords may
+     * delete the first records of an open transaction.
+     */
     private long stableEnd(long committedEnd) {
         long unstable = firstUnstable;
         return unstable >= committedEnd
@@ -164,7 +174,10 @@ public final class LeaderLog {
         }
     }
 
-    /** The offset up to which consumers may read, or -1 while it must be hidden (R5). */
+    /**
+     * The offset up to which consumers may read, or -1 until a new leader's high watermark has
+     * reached the start of its epoch.
+     */
     public long readableEnd() {
         return readableEnd;
     }
@@ -182,12 +195,18 @@ public final class LeaderLog {
         return log.transactions().withoutLastMarkers(readableEnd);
     }
 
-    /** Whether a transactional batch needs its coordinator's confirmation. */
+    /**
+     * Whether the coordinator must confirm that this partition is part of the batch's transaction
+     * before the batch is appended (KIP-890).
+     */
     public boolean needsEnlisting(RecordBatchHeader header) {
         return log.transactions().needsEnlisting(header);
     }
 
-    /** Whether the log can tell that a confirmed transaction of the producer has ended. */
+    /**
+     * Whether the log itself would reject a batch of this producer whose transaction has ended
+     * since the coordinator confirmed it.
+     */
     public boolean detectsStaleConfirmation(long producerId) {
         return log.transactions().detectsStaleConfirmation(producerId);
     }
@@ -244,7 +263,10 @@ public final class LeaderLog {
         return log.isHot(offset);
     }
 
-    /** The same at an isolation level, which may need the aborted-transaction index. */
+    /**
+     * As {@link #isHot(long)}, but READ_COMMITTED may also need the aborted-transaction index. A
+     * remote offset counts as hot, because its read never blocks.
+     */
     public boolean isHot(long offset, Isolation isolation) {
         boolean committed = isolation == Isolation.READ_COMMITTED;
         return isRemote(offset) || (committed ? log.transactions().isHot(offset) : isHot(offset));
@@ -255,7 +277,10 @@ public final class LeaderLog {
         return log.mayBeCompacted();
     }
 
-    /** Whether the offset is read from remote storage, which never blocks but can miss. */
+    /**
+     * Whether the offset is read from remote storage. Such a read never blocks, and throws if the
+     * data must first be downloaded.
+     */
     public boolean isRemote(long offset) {
         return tiered.isRemote(offset);
     }
@@ -479,7 +504,9 @@ public final class LeaderLog {
                         locally);
     }
 
-    /** What retention must ask before it moves the start of either tier. */
+    /**
+     * The holds that retention must respect before it deletes local or remote records.
+     */
     public LogHolds holds() {
         return tiered.tier().holds().get();
     }
@@ -516,7 +543,10 @@ public final class LeaderLog {
         return tiered.tier().logStart(log.logStartOffset());
     }
 
-    /** The first offset on this node's disk. It is the only start that replication knows. */
+    /**
+     * The first offset on this node's disk. Replication uses this start offset, and ignores remote
+     * storage.
+     */
     public long localStartOffset() {
         return log.logStartOffset();
     }

@@ -15,10 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records what an elected replica must make durable before it leads, so that a later election can
- * compare logs correctly: its history mark on disk (rules 45, 46 and 48), and a late commit in the
- * metadata (rule 47). Runs on the registry's event loop. The registry re-evaluates the replica's
- * role whenever file work finishes.
+ * Performs the durable writes that an elected replica needs before it leads, so that a later
+ * election can compare logs correctly. There are two. The <em>history mark</em> is a record saved
+ * with the log that names the leader epoch whose history the log belongs to. A <em>late commit</em>
+ * is announced to the controller if this leader may commit old records at offsets where a leader in
+ * between wrote others. See rules 45 to 48 in docs/internals/replication.md.
+ *
+ * <p>Runs on the registry's event loop. The registry re-evaluates the replica's role whenever file
+ * work finishes.
  */
 final class LeaderPreparation {
 
@@ -48,7 +52,10 @@ final class LeaderPreparation {
         this.proposals = proposals;
     }
 
-    /** The image shows this leader epoch. A mark of an earlier one is no longer retried. */
+    /**
+     * Records the leader epoch in the newest image, which stops the retries of an earlier epoch's
+     * mark.
+     */
     void setLeaderEpoch(int epoch) {
         leaderEpoch = epoch;
     }
@@ -57,7 +64,10 @@ final class LeaderPreparation {
         return marking;
     }
 
-    /** Saves the mark of the present epoch's leader. On a full disk it keeps trying afterwards. */
+    /**
+     * Saves the history mark for the current leader epoch. If the disk is full, the replica leads
+     * without it and the save is retried.
+     */
     void saveMark(LogHistory history, FollowerFiles files) {
         int epoch = leaderEpoch;
         marking = true;

@@ -28,7 +28,9 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         return start;
     }
 
-    /** Where the log of a topic without tiering would start after {@link #retain}. */
+    /**
+     * The log start offset that the policy alone would lead to, for a topic without tiering.
+     */
     long expiredEnd(RetentionPolicy policy, long nowMillis) {
         long start = log.logStartOffset();
         List<SegmentFacts> segments = log.tiering().segments();
@@ -46,7 +48,9 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         }
     }
 
-    /** Applies local retention, but only to records in the committed tier (rule 49). */
+    /**
+     * Applies local retention, but only to records whose upload to remote storage is committed.
+     */
     void retainUploaded(RetentionPolicy policy, long nowMillis) {
         long uploaded = reads.tier().map(TierPointer::endOffset).orElse(0L);
         long start = log.logStartOffset();

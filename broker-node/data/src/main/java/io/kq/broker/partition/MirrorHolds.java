@@ -17,7 +17,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Keeps the records of a mirrored topic that its source may still have. Never blocks. */
+/**
+ * Keeps retention and compaction from removing records of a mirrored topic that the source cluster
+ * may still have. The mirror stores what it knows of the source in the metadata, as {@link
+ * MirrorNotes}. Never blocks.
+ */
 public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
 
     @Override
@@ -34,8 +38,10 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
     }
 
     /**
-     * Whether a copy expires only what its source has removed, because the source may have raised a
-     * limit since it was copied. A mirror that skips the topic configs leaves that to the operator.
+     * Whether retention may delete only the records that the source has already deleted. That is
+     * the safe choice, because the source may have raised its retention since its configs were
+     * copied. It does not apply to a mirror that skips topic configs, where the operator sets
+     * retention.
      */
     public static boolean followsSourceStart(TopicImage topic, MetadataImage image) {
         return image.cluster().supports(Capability.MIRROR_SAFEGUARDS)
@@ -74,8 +80,10 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
     }
 
     /**
-     * A limit that the operator has set below the source's, which applies anyway; otherwise -1. The
-     * mirror raises a limit here before it notes the source's, so a lower one was chosen.
+     * Returns the local retention limit if the operator has set it below the source's, and
+     * otherwise -1. Such a limit applies even to records that the source still has. The mirror
+     * raises the local limit before it records the source's, so a lower value can only come from
+     * the operator.
      */
     private static long override(
             TopicConfig config, long here, TopicImage topic, MetadataImage image) {
@@ -96,7 +104,10 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
                 .toList();
     }
 
-    /** A copy's newest records may have been written after its source has stopped compacting. */
+    /**
+     * The offset up to which a mirrored partition may be compacted. Later records may have been
+     * written after compaction was turned off at the source.
+     */
     public static long compactableEnd(TopicIdPartition partition, MetadataImage image) {
         Optional<TopicImage> topic = image.topic(partition.topicId());
         MirroredTopic copy = topic.flatMap(TopicImage::mirror).orElse(null);

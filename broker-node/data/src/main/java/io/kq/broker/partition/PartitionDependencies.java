@@ -26,7 +26,9 @@ public record PartitionDependencies(
         TierLinks tiers,
         ThreadSource threads) {
 
-    /** Without a saved position. */
+    /**
+     * Creates dependencies that save no metadata position.
+     */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
@@ -37,7 +39,9 @@ public record PartitionDependencies(
         this(leaders, controller, core, memories, DiskHistory.NONE, tiers, threads);
     }
 
-    /** On real threads. */
+    /**
+     * Creates dependencies that use system threads and save no metadata position.
+     */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
@@ -47,7 +51,9 @@ public record PartitionDependencies(
         this(leaders, controller, core, memories, tiers, ThreadSource.SYSTEM);
     }
 
-    /** Without tiered storage. */
+    /**
+     * Creates dependencies without tiered storage.
+     */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,

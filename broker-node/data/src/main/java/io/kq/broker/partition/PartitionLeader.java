@@ -43,16 +43,16 @@ import org.jspecify.annotations.Nullable;
  * LeaderCore} makes the decisions, and this class executes their effects.
  *
  * <p>{@link PartitionRegistry} has one created when this node is elected, and resigns it when the
- * epoch ends. Each epoch has its own instance, so that no epoch acknowledges another's appends
- * (R16).
+ * epoch ends. Each epoch has its own instance, so that no epoch acknowledges another's appends.
  *
  * <p>Any thread may call it. One lock, the <em>partition lock</em>, guards appends, the state and
  * the pending acknowledgements. Callbacks are collected in a {@link Turn}, and run after the lock
  * is released.
  *
- * <p>Invariants: a new batch has this leader epoch, and starts at or after the log end in the state
- * (R4). A write is acknowledged only up to the high watermark, or with acks=1 up to the end of the
- * leader's own copy (R1, S5). A violation takes the replica out of service.
+ * <p>Invariants: a new batch has this leader epoch, and starts at or after the log end in the
+ * state. A write is acknowledged only up to the high watermark, or with acks=1 up to the end of the
+ * leader's own copy. A violation takes the replica out of service. They are R1, R4, R16 and S5 in
+ * docs/internals/invariants.md.
  */
 public final class PartitionLeader implements PartitionRoute {
 
@@ -202,7 +202,10 @@ public final class PartitionLeader implements PartitionRoute {
         writeCheck = check;
     }
 
-    /** Does not throw, because the batch is written: its producer must get an unknown outcome. */
+    /**
+     * Checks the invariants of an append. A violation takes the replica out of service instead of
+     * throwing: the batch is already written, so its producer must get an unknown outcome.
+     */
     private void checkAppended(AppendOutcome first) {
         try {
             Invariant.checkOrder(
@@ -354,7 +357,8 @@ public final class PartitionLeader implements PartitionRoute {
 
     /**
      * Ends a subscription that the follower cancelled or whose stream failed. The link identifies
-     * it, because another incarnation's subscription may have the same generation (rule 37).
+     * it, because another incarnation's subscription may have the same generation (subscription
+     * number).
      */
     public void unsubscribe(ReplicaLink link) {
         LeaderInput.Unsubscribed unsubscribed;
@@ -400,7 +404,10 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
+    /**
+     * Tells the leader whether this node has had no controller contact for a session timeout. If
+     * so, it accepts only acks=all.
+     */
     void updateControllerLost(boolean lost) {
         if (!followers.isSingleReplica()) {
             step(new LeaderInput.ControllerReach(lost));
@@ -441,7 +448,8 @@ public final class PartitionLeader implements PartitionRoute {
         LeaderCore.Step step = core.step(state, input, turn.nowNanos());
         LeaderState next = step.next();
         try {
-            // First, so that a state whose watermarks fail their checks acknowledges nothing.
+            // Publish first, so that nothing is acknowledged if the new watermarks violate an
+            // invariant.
             reads.publish(next.highWatermark(), core.isReadable(next), next.controllerLost());
             state = next;
             applyEffects(step.effects(), turn);
@@ -479,7 +487,10 @@ public final class PartitionLeader implements PartitionRoute {
         }
     }
 
-    /** A duplicate may be satisfied on arrival. No offset advances, so no effect releases it. */
+    /**
+     * Releases the acknowledgements that are already satisfied. A duplicate batch can be satisfied
+     * on arrival, and since it advances no offset, the core emits no effect for it.
+     */
     private void releaseSatisfiedAcks(Turn turn) {
         Invariant.checkHeld(lock, partition);
         acks.releaseLeaderAcks(state.ownEndOffset(), turn.released());

@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
  * Any thread may call lookups such as {@link #route}, which never block.
  *
  * <p>Replicas get roles, and logs are deleted, only once an image shows this process's
- * registration, because an earlier image may be outdated (rule 33).
+ * registration, because an earlier image may be outdated (rule 33 in
+ * docs/internals/replication.md).
  */
 public final class PartitionRegistry implements AutoCloseable {
 
@@ -187,7 +188,9 @@ public final class PartitionRegistry implements AutoCloseable {
         }
     }
 
-    /** {@code lost} is true if no controller has responded for a session timeout (rule 28). */
+    /**
+     * Tells all replicas whether this node has had no controller contact for a session timeout.
+     */
     public void updateControllerLost(boolean lost) {
         loop.submit(
                 () -> {
@@ -212,7 +215,9 @@ public final class PartitionRegistry implements AutoCloseable {
         return readRouting;
     }
 
-    /** Lets consumers read what is below the local start of tiered partitions. */
+    /**
+     * Sets the reader for records of tiered partitions that lie below the local log start.
+     */
     public void readTiersFrom(RemoteLogs logs) {
         remote = Optional.of(logs);
     }
@@ -292,7 +297,9 @@ public final class PartitionRegistry implements AutoCloseable {
                 });
     }
 
-    /** Who keeps records beyond their retention or compaction. */
+    /**
+     * The components that keep records beyond their retention or compaction.
+     */
     public LogHolds holds() {
         return holds;
     }
@@ -315,9 +322,13 @@ public final class PartitionRegistry implements AutoCloseable {
                 });
     }
 
-    /** The partitions here that are to be compacted, as they are now. Any thread; may block. */
+    /**
+     * The local partitions of compacted topics, each with the offset up to which it may be
+     * compacted now. Any thread; may block.
+     */
     public List<CompactedPartition> compacted() {
-        // An earlier or rolled-back image may lack the groups that hold records.
+        // An earlier or rolled-back image may lack share groups whose unfinished records must not
+        // be compacted.
         if (!rolesEnabled || !showsThisProcess()) {
             return List.of();
         }
@@ -471,7 +482,8 @@ public final class PartitionRegistry implements AutoCloseable {
         replica.opened(log, config);
         if (rolesEnabled) {
             rollbackGuard.checkEpoch(log, applied);
-            // At once: after a crash, a new log that no save lists could only be set aside.
+            // Record the new log in the seen-metadata file at once. After a crash, a log that the
+            // file does not list could not be deleted, only set aside.
             saveSeenMetadata();
         }
         reapply(id, replica);

@@ -15,12 +15,14 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * A replica's view of its partition's remote tier. It reads the node's newest image, which shows
- * every pointer by which this node has deleted local records as a leader. Any thread; never blocks.
+ * A replica's access to its partition's records in remote storage (the remote tier). The {@link
+ * TierPointer} in the metadata gives the offset range that is stored there. This class reads it
+ * from the node's newest image, so the range covers all local records that this node has deleted as
+ * a leader after their upload. Any thread may call it, and it never blocks.
  *
- * @param files for work that blocks
- * @param reads empty on a node without a store
- * @param holds on the retention of both tiers
+ * @param files the executor for work that blocks
+ * @param reads reads remote logs; empty on a node without an object store
+ * @param holds the claims that limit both local and remote retention
  */
 record PartitionTier(
         TopicIdPartition id,
@@ -30,7 +32,9 @@ record PartitionTier(
         Supplier<Optional<RemoteLogs>> reads,
         Supplier<LogHolds> holds) {
 
-    /** Of a partition that is not tiered. */
+    /**
+     * Returns the instance for a partition that is not tiered.
+     */
     static PartitionTier none(TopicIdPartition id) {
         return new PartitionTier(
                 id,
@@ -41,7 +45,10 @@ record PartitionTier(
                 () -> LogHolds.NONE);
     }
 
-    /** Of a tiered topic. A backup is no part of the log that clients read. */
+    /**
+     * The remote offset range of a tiered topic. Empty for a topic that is only backed up, because
+     * clients do not read from a backup.
+     */
     Optional<TierPointer> pointer() {
         MetadataImage now = image.get();
         Optional<TierPointer> pointer = now.tiers().pointer(id);
@@ -60,7 +67,10 @@ record PartitionTier(
         return image.get().topic(id.topicId()).filter(TopicImage::isTiered).isPresent();
     }
 
-    /** Present if its topic starts with the records of another topic or cluster. */
+    /**
+     * Present if the topic was restored, and so starts with the records of another topic or
+     * cluster.
+     */
     Optional<TierFact.Restored> restored() {
         return Optional.ofNullable(image.get().tiers().restored().get(id.topicId()));
     }
@@ -83,7 +93,8 @@ record PartitionTier(
             long offset,
             long localStart,
             LongFunction<CompletableFuture<Long>> locally) {
-        // A restore point in progress may need the records.
+        // Upload the records before they are deleted, because a restore point that is being created
+        // may need them.
         return isBackedUp(image.get())
                 ? links.upload(id, offset)
                         .thenComposeAsync(
@@ -111,7 +122,10 @@ record PartitionTier(
                 : deleted;
     }
 
-    /** The producers with which a follower's log restarts at an offset; empty: none are known. */
+    /**
+     * The producer state for a follower that replaces its log with an empty one at {@code offset}.
+     * Empty if the topic is not tiered or the leader has no state for that offset.
+     */
     CompletableFuture<Optional<ProducerSnapshot>> producersForRestart(long offset) {
         return offset > 0 && isEnabled()
                 ? links.producersOfLeader(id, offset)

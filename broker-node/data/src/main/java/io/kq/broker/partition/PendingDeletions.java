@@ -13,8 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * DeleteRecords requests that the leader has applied to its own log. Each completes once the low
- * watermark reaches it, so that it holds whichever replica leads next (R18). Thread-safe.
+ * DeleteRecords requests that the leader has applied to its own log. Each completes once every
+ * replica that may become leader has applied it too (the low watermark), so that a failover cannot
+ * undo it. Thread-safe.
  */
 final class PendingDeletions {
 
@@ -33,8 +34,10 @@ final class PendingDeletions {
 
     /**
      * Adds a deletion. Its result fails with an unknown outcome unless {@link #settle} completes it
-     * in time. If the leader has failed to save its history mark, a log comparison would undo the
-     * deletion (rule 45). This then blocks to save the mark first, in the space that was freed.
+     * in time. If the leader has failed to save its history mark, the record of the leader epoch
+     * that its log belongs to, a later election could undo the deletion (rule 45 in
+     * docs/internals/replication.md). This then blocks to save the mark first, in the space that
+     * was freed.
      */
     CompletableFuture<Long> add(long logStartOffset, LogHistory history) {
         try {
@@ -61,7 +64,10 @@ final class PendingDeletions {
                         });
     }
 
-    /** Completes, when the turn ends, the requests that {@code state} decides. */
+    /**
+     * Finds the requests that have succeeded or failed in this state, and completes them in {@link
+     * Turn#end}.
+     */
     void settle(LeaderState state, Turn turn) {
         if (waiting.isEmpty()) {
             return;

@@ -74,8 +74,8 @@ public final class ReadReplica implements ReadRoute {
     }
 
     /**
-     * Rejects an offset after a follower's log end as KIP-392 specifies. It precedes the comparison
-     * of epochs, which would take a log that is merely shorter for a diverging one.
+     * Rejects an offset after a follower's log end as KIP-392 specifies. Call it before the check
+     * for log divergence, which would mistake a log that is merely shorter for a diverging one.
      *
      * @throws RejectedException OFFSET_NOT_AVAILABLE if the offset is known to be committed, else
      *     OFFSET_OUT_OF_RANGE
@@ -105,7 +105,9 @@ public final class ReadReplica implements ReadRoute {
         return !watchers.isEmpty();
     }
 
-    /** Not under a partition's lock. */
+    /**
+     * Notifies the watchers that there is more to read. Do not call it under a partition's lock.
+     */
     void wake() {
         watchers.onAdvanced();
     }

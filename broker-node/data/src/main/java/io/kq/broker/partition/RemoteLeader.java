@@ -10,8 +10,9 @@ import java.util.Map;
  * A partition's leader on another node.
  *
  * @param clientAddress {@code host:port} of its client listener; empty if unknown
- * @param standIns replicas that a read may go to if the leader is unreachable (rule 44), the best
- *     first. With any, {@code nodeId} may be negative: the partition has no leader
+ * @param standIns replicas that a read may go to if the leader is unreachable, in order of
+ *     preference. If there are any, {@code nodeId} may be negative, which means that the partition
+ *     has no leader
  */
 public record RemoteLeader(
         TopicPartition partition,

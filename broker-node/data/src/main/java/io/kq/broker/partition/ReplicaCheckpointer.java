@@ -19,15 +19,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the replication checkpoint, which holds a {@link ReplicaMemory} for each replicated
- * partition on this node. The checkpoint also tells the next process which replicas may be in an
- * offline data directory. Runs on the registry's event loop, and saves in the background.
+ * Writes the replication checkpoint, which holds a {@link ReplicaMemory} (the high watermark and
+ * the known outages of other replicas) for each replicated partition on this node. The checkpoint
+ * also tells the next process which replicas may be in an offline data directory. Runs on the
+ * registry's event loop, and saves in the background.
  */
 final class ReplicaCheckpointer {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheckpointer.class);
 
-    /** As in Kafka. A stale high watermark is safe: elections compare the logs themselves. */
+    /**
+     * The same interval as in Kafka. A stale high watermark is safe, because elections compare the
+     * logs themselves.
+     */
     private static final Duration SAVE_INTERVAL = Duration.ofSeconds(5);
 
     private final int nodeId;
@@ -66,9 +70,10 @@ final class ReplicaCheckpointer {
     }
 
     /**
-     * The partitions whose logs an earlier process may have stored, asked before the first save.
-     * They are in {@code image}, the first that shows this process as registered. A replica that
-     * was not listed and that no election counts on was assigned while the node was down.
+     * Returns a test of whether an earlier process may have stored a partition's log. Call it
+     * before the first save, with the first image that shows this process as registered. A replica
+     * that the checkpoint does not list, and that the controller could not elect, was assigned
+     * while the node was down and so has no log yet.
      */
     Predicate<TopicIdPartition> storedEarlier(MetadataImage image) {
         Optional<Map<TopicIdPartition, ReplicaMemory>> listed = saved;
@@ -88,16 +93,20 @@ final class ReplicaCheckpointer {
                 || partition.unclean().contains(nodeId);
     }
 
-    /** What the previous process remembered; nothing for a replica that is created again. */
+    /**
+     * Removes and returns the entry that the previous process saved for a replica. A replica that
+     * is recreated later gets an empty entry.
+     */
     ReplicaMemory claim(TopicIdPartition id) {
         ReplicaMemory memory = unclaimed.remove(id);
         return memory == null ? ReplicaMemory.NONE : memory;
     }
 
     /**
-     * When the log of a new replica may be created: after {@code earlier}, and after a save that
-     * lists it. Otherwise a process that starts without the log's directory would create it again.
-     * A failed save does not delay it.
+     * Returns a future that completes when the log of a new replica may be created: after {@code
+     * earlier}, and after a checkpoint that lists the replica. Otherwise a process that starts
+     * while the log's directory is offline would not know of the log, and would create it again. A
+     * failed save also completes the future.
      */
     CompletableFuture<?> listedAfter(
             CompletableFuture<?> earlier, TopicIdPartition id, TopicImage topic) {
@@ -124,7 +133,10 @@ final class ReplicaCheckpointer {
         }
     }
 
-    /** Saves at the next tick: a recorded outage spares an election the wait for that broker. */
+    /**
+     * Makes the next tick save. If a broker's outage is recorded, a later election need not wait
+     * for that broker.
+     */
     void brokersChanged(long nowNanos) {
         dueNanos = nowNanos;
     }
@@ -165,7 +177,10 @@ final class ReplicaCheckpointer {
         return current;
     }
 
-    /** A single replica is never compared with another, nor truncated by one. */
+    /**
+     * Only replicated partitions need an entry, because a single replica is never compared with
+     * another or truncated to match it.
+     */
     private static boolean isReplicated(PartitionImage partition) {
         return partition.replicas().size() > 1;
     }

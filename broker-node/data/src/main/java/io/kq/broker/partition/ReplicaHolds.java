@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Keeps tombstones and markers while a replica is out of sync. One that misses a marker cannot end
- * its transaction, and one that misses a tombstone keeps the key. Never blocks.
+ * Keeps compaction from removing tombstones and transaction markers while a replica is out of the
+ * ISR. A replica that missed a marker could never end that transaction, and one that missed a
+ * tombstone would keep the deleted key. Never blocks.
  */
 record ReplicaHolds(Supplier<MetadataImage> metadata) implements Holder {
 

@@ -189,8 +189,8 @@ final class ReplicaLinks {
 
     /**
      * Sends a new high watermark at once in two cases: the follower has consumers, or the ISR is at
-     * or below min ISR. In the second, the next leader could not work it out, and its consumers
-     * would wait until enough replicas are back.
+     * or below min ISR. In the second case, a successor below min ISR could not advance its own
+     * high watermark, and its consumers would wait until enough replicas are back.
      */
     void onCommitted() {
         Entry[] current = entries;

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a replica's log for the controller's comparison (rule 24). Any thread. */
+/**
+ * Describes a replica's log to the controller, which compares the logs to elect a leader when no
+ * replica is known to be in sync. Any thread may call it.
+ */
 final class ReplicaReports {
 
     /** Bounds the size of a report. Logs diverge within their last few epochs, if at all. */
@@ -47,7 +50,8 @@ final class ReplicaReports {
             return Optional.of(unreadable);
         }
         try {
-            // Its election makes it the only member of the ISR, whose records must be on the disk.
+            // An election would make this replica the only ISR member, and with flush=fsync a
+            // member's records must be on disk.
             if (replica.syncsEachWrite()
                     && log.isWritable()
                     && log.durableEndOffset() < log.logEndOffset()) {
@@ -55,7 +59,8 @@ final class ReplicaReports {
             }
             return Optional.of(state.report(PartitionFollower.endsOf(log), recentEpochs(log)));
         } catch (RejectedException closedOrDamaged) {
-            // The controller asks again, and by then the replica shows which of the two it was.
+            // The controller asks again, and by then the replica's state shows whether the log was
+            // closed or is damaged.
             return Optional.empty();
         }
     }

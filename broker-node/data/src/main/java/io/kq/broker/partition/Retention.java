@@ -30,12 +30,13 @@ record Retention(
             return;
         }
 
-        onFiles(
+        runOnFileThread(
                 partition,
                 leader,
                 topic -> {
                     if (topic.isTiered()) {
-                        // This removes only local copies. The tier's writer moves the log start.
+                        // This removes only local copies. The uploader advances the log start
+                        // offset.
                         leader.reads()
                                 .trimming()
                                 .retainUploaded(
@@ -46,7 +47,10 @@ record Retention(
                 });
     }
 
-    /** Releases the partition's files while it asks other nodes, so a role change need not wait. */
+    /**
+     * Plans and applies retention. The plan may have to wait for other nodes, and meanwhile the
+     * partition's file work is not blocked, so that a role change need not wait.
+     */
     private void retain(HostedPartition partition, PartitionLeader leader, TopicImage topic) {
         LogTrimming trimming = leader.reads().trimming();
         long nowMillis = clock.epochMillis();
@@ -58,7 +62,7 @@ record Retention(
                                 settings.get().retention(topic),
                                 policy -> trimming.expiredEnd(policy, nowMillis));
         if (planned.isDone()) {
-            carryOut(planned.join(), leader, topic);
+            execute(planned.join(), leader, topic);
             return;
         }
 
@@ -67,15 +71,18 @@ record Retention(
                                 plan -> partition.files().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(
                                 plan ->
-                                        onFiles(
+                                        runOnFileThread(
                                                 partition,
                                                 leader,
-                                                current -> carryOut(plan, leader, current)),
+                                                current -> execute(plan, leader, current)),
                                 loop::submit);
     }
 
-    /** The topic's retention may have been raised since the plan. */
-    private void carryOut(CleanupPlan plan, PartitionLeader leader, TopicImage topic) {
+    /**
+     * Executes a plan with the topic's current configs, because its retention may have been raised
+     * since the plan was made.
+     */
+    private void execute(CleanupPlan plan, PartitionLeader leader, TopicImage topic) {
         if (!topic.isTiered()) {
             leader.reads()
                     .trimming()
@@ -83,8 +90,11 @@ record Retention(
         }
     }
 
-    /** Skips a partition whose files are busy; the next check retries it. */
-    private void onFiles(
+    /**
+     * Runs work on a file thread. Skips a partition that has other file work, which the next
+     * retention check tries again.
+     */
+    private void runOnFileThread(
             HostedPartition partition, PartitionLeader leader, Consumer<TopicImage> work) {
         TopicImage topic = image.get().topic(leader.topicId()).orElse(null);
         if (topic != null && leader.isLeading() && partition.files().isDone()) {

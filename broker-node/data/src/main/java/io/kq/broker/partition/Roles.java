@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes each local replica a leader or a follower, as the metadata image says. A replica whose log
- * has failed instead hands over its leadership or reports the failure to its leader (rule 38). Runs
- * on the registry's event loop.
+ * has failed instead hands over its leadership or reports the failure to its leader. Runs on the
+ * registry's event loop.
  */
 final class Roles {
 
@@ -118,8 +118,9 @@ final class Roles {
     }
 
     /**
-     * Whether a damaged copy is not needed any more: its replacement is in sync, or the partition
-     * has left this node. After an unclean election it may have the only copy of some records.
+     * Whether a damaged log that was set aside can be deleted: its replacement is in sync, or the
+     * partition has left this node. It is kept after an unclean election, because it may then have
+     * the only copy of some records.
      */
     boolean isReplaced(TopicIdPartition id, MetadataImage image) {
         return image.topic(id.topicId())

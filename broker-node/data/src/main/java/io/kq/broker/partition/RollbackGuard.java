@@ -21,13 +21,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps metadata that has gone back in time from acting on newer logs. It would delete the topics
- * that it does not know, and elect leaders in epochs that the logs have passed.
+ * Detects that the cluster metadata is older than this node's logs, for example after the voters'
+ * disks were restored from a snapshot, and stops the node. Acting on such metadata would delete the
+ * topics that it does not know, and elect leaders in epochs that the logs have already passed.
  *
  * <p>A log that the metadata does not assign to this node may be deleted only if the quorum's
- * history includes a state that did assign it: a later record must then have removed it.
+ * history includes a state that did assign it, because a later record must then have removed it.
  *
- * <p>On the registry's loop, except for {@link #close}.
+ * <p>Runs on the registry's event loop, except for {@link #close}.
  */
 final class RollbackGuard {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackGuard.class);
@@ -36,8 +37,10 @@ final class RollbackGuard {
     private final DiskHistory disks;
     private final Executor background;
 
-    /** What earlier processes saved. */
-    private final List<SeenMetadata> found;
+    /**
+     * The metadata positions that earlier processes saved in the data directories.
+     */
+    private final List<SeenMetadata> savedPositions;
 
     /** Replicas that a state in the quorum's history assigned to this node. */
     private final Set<TopicIdPartition> accountedFor = new HashSet<>();
@@ -56,20 +59,24 @@ final class RollbackGuard {
 
     private volatile boolean saveInProgress;
 
-    /** The newest that was read or written. Guarded by this. */
+    /**
+     * The newest position that was read or written. Guarded by this.
+     */
     private SeenMetadata saved;
 
-    /** Nothing is written any more. Guarded by this. */
-    private boolean sealed;
+    /**
+     * Set after the final save, so that no later one overwrites it. Guarded by this.
+     */
+    private boolean finalSaveDone;
 
     /** Blocking: reads the directories. */
     RollbackGuard(int nodeId, DiskHistory disks, Executor background) {
         this.nodeId = nodeId;
         this.disks = disks;
         this.background = background;
-        this.found = disks.read();
+        this.savedPositions = disks.read();
         this.saved =
-                found.stream()
+                savedPositions.stream()
                         .max(Comparator.comparingLong(SeenMetadata::sequence))
                         .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), false));
     }
@@ -82,18 +89,22 @@ final class RollbackGuard {
     boolean accepts(MetadataDelta delta) {
         if (!admitted) {
             observeRegistration(delta.after());
-        } else if (!refused && forks(delta)) {
-            refuse(lacks(delta.before().cluster().lastBatchSequence()));
+        } else if (!refused && isDifferentHistory(delta)) {
+            refuse(lostBatchMessage(delta.before().cluster().lastBatchSequence()));
         }
         return !refused;
     }
 
-    /** Below {@code metadata.version} 10, the last registration is all that both sides record. */
+    /**
+     * Compares the broker epoch of the last clean shutdown with this node's registration in the
+     * image. Below {@code metadata.version} 10 no controller terms are saved, so this is the only
+     * evidence of a rollback.
+     */
     private void observeRegistration(MetadataImage image) {
         Optional<BrokerImage> self = image.broker(nodeId);
         if (self.isEmpty()
                 || disks.cleanBrokerEpoch().isEmpty()
-                || found.stream().anyMatch(seen -> seen.term().isPresent())) {
+                || savedPositions.stream().anyMatch(seen -> seen.term().isPresent())) {
             return;
         }
         long clean = disks.cleanBrokerEpoch().getAsLong();
@@ -103,16 +114,21 @@ final class RollbackGuard {
         registrationLost |= known < clean && image.cluster().lastBatchSequence() >= clean;
     }
 
-    /** The voters were restored while this node was running, and have overtaken it. */
-    private static boolean forks(MetadataDelta delta) {
+    /**
+     * Whether the new image belongs to a different history than the previous one. That happens if
+     * the voters were restored while this node was running, and have since written past its
+     * position.
+     */
+    private static boolean isDifferentHistory(MetadataDelta delta) {
         SeenMetadata before = SeenMetadata.of(delta.before().cluster(), Set.of());
-        // Without terms, the restarted voters show it: they registered in batches already seen.
+        // Without controller terms, the evidence is a restarted voter whose new registration is in
+        // a batch that this node had already passed.
         return before.in(delta.after().cluster()) == Verdict.LOST
                 || delta.changedBrokers().stream()
-                        .anyMatch(id -> registeredUnseen(id, delta, before.sequence()));
+                        .anyMatch(id -> registeredInSeenBatch(id, delta, before.sequence()));
     }
 
-    private static boolean registeredUnseen(int brokerId, MetadataDelta delta, long sequence) {
+    private static boolean registeredInSeenBatch(int brokerId, MetadataDelta delta, long sequence) {
         Optional<BrokerImage> was = delta.before().broker(brokerId);
         Optional<BrokerImage> now = delta.after().broker(brokerId);
         return was.isPresent()
@@ -142,7 +158,7 @@ final class RollbackGuard {
                     lost.get());
             shutdownRecorded = false;
         } else {
-            found.stream()
+            savedPositions.stream()
                     .filter(seen -> seen.in(image.cluster()) == Verdict.INCLUDED)
                     .forEach(seen -> accountedFor.addAll(seen.replicas()));
         }
@@ -153,12 +169,13 @@ final class RollbackGuard {
 
     private Optional<String> evidenceOfLoss(MetadataImage image) {
         long registration = image.broker(nodeId).orElseThrow().brokerEpoch();
-        for (SeenMetadata seen : found) {
+        for (SeenMetadata seen : savedPositions) {
             Verdict verdict = seen.in(image.cluster());
             if (verdict == Verdict.LOST || registration <= seen.sequence()) {
-                return Optional.of(lacks(seen.sequence()));
+                return Optional.of(lostBatchMessage(seen.sequence()));
             }
-            // Each refused start advances the quorum, so its sequence proves nothing any more.
+            // Each refused start adds batches to the quorum's log, so a high sequence no longer
+            // proves that the saved position is included.
             if (verdict == Verdict.UNKNOWN && seen.refused()) {
                 return Optional.of(
                         "an earlier start found that (if the newer metadata is back since, start"
@@ -166,9 +183,9 @@ final class RollbackGuard {
             }
         }
         long clean = disks.cleanBrokerEpoch().orElse(-1);
-        boolean withoutTerms = found.stream().allMatch(seen -> seen.term().isEmpty());
+        boolean withoutTerms = savedPositions.stream().allMatch(seen -> seen.term().isEmpty());
         return registrationLost || (withoutTerms && registration <= clean)
-                ? Optional.of(lacks(clean))
+                ? Optional.of(lostBatchMessage(clean))
                 : Optional.empty();
     }
 
@@ -196,7 +213,7 @@ final class RollbackGuard {
         return shutdownRecorded || accountedFor.contains(stray);
     }
 
-    private static String lacks(long sequence) {
+    private static String lostBatchMessage(long sequence) {
         return "the node has seen metadata batch " + sequence + ", which the quorum has lost";
     }
 
@@ -206,7 +223,7 @@ final class RollbackGuard {
         }
         refused = true;
         synchronized (this) {
-            seal(saved.asRefused());
+            saveFinal(saved.asRefused());
         }
         disks.onRollback(evidence);
     }
@@ -225,7 +242,10 @@ final class RollbackGuard {
         background.execute(() -> save(seen));
     }
 
-    /** Images share what has not changed. */
+    /**
+     * Whether topics or feature levels have changed. Comparing references is enough, because images
+     * share their unchanged parts.
+     */
     @SuppressWarnings("ReferenceEquality")
     private static boolean differs(MetadataImage image, MetadataImage other) {
         return image.topics() != other.topics()
@@ -234,7 +254,7 @@ final class RollbackGuard {
 
     private synchronized void save(SeenMetadata seen) {
         try {
-            if (!sealed) {
+            if (!finalSaveDone) {
                 disks.write(seen);
                 saved = seen;
             }
@@ -246,15 +266,15 @@ final class RollbackGuard {
         }
     }
 
-    private synchronized void seal(SeenMetadata last) {
+    private synchronized void saveFinal(SeenMetadata last) {
         save(last);
-        sealed = true;
+        finalSaveDone = true;
     }
 
     /** Saves for the last time, after the loop has ended. Blocking. */
     void close(MetadataImage image, Set<TopicIdPartition> replicas) {
         if (admitted) {
-            seal(SeenMetadata.of(image.cluster(), replicas));
+            saveFinal(SeenMetadata.of(image.cluster(), replicas));
         }
     }
 }

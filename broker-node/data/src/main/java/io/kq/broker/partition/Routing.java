@@ -136,7 +136,10 @@ final class Routing {
                 .orElse(unknown);
     }
 
-    /** The error for a replica here that does not lead: NOT_LEADER, or NO_LEADER without one. */
+    /**
+     * The error for a request to a local replica that is not the leader: NOT_LEADER, or NO_LEADER
+     * if the partition has none.
+     */
     RejectedException elsewhere(TopicImage topic, int index) {
         PartitionImage partition = topic.partitions().get(index);
         TopicPartition name = new TopicPartition(topic.name(), index);

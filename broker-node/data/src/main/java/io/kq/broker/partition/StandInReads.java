@@ -10,11 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one replica's consumers in the leader's place, as an in-sync follower (rule 43) or as a
- * stale replica (rule 44). Until a consumer asks, a replication step pays one volatile read for it.
+ * Serves consumers from one replica in the leader's place, either as an in-sync follower (KIP-392)
+ * or as a stale replica, which is one without controller contact. While there are no such
+ * consumers, it costs each replication step only one volatile read.
  *
- * <p>Any thread. Its monitor is never held together with a partition's lock or while consumers are
- * woken.
+ * <p>Any thread may call it. Its monitor is never held together with a partition's lock or while
+ * consumers are woken.
  */
 final class StandInReads implements FollowerConsumers {
 
@@ -37,7 +38,9 @@ final class StandInReads implements FollowerConsumers {
     /** Written under the monitor. */
     private volatile @Nullable Served served;
 
-    /** As of the last wake-up. Guarded by this. */
+    /**
+     * The watermarks when consumers were last woken. Guarded by this.
+     */
     private @Nullable Watermarks published;
 
     /** Guarded by this. */
@@ -64,7 +67,7 @@ final class StandInReads implements FollowerConsumers {
             opened = served == null ? begin(source) : served;
             idleTicks = 0;
         }
-        // A step that ran before `served` was written has not refreshed it.
+        // A replication step that ran before `served` was set has not refreshed the watermarks.
         refresh();
         return opened != null && opened.equals(served) && opened.role().source() == source
                 ? opened.replica()

@@ -27,12 +27,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes an elected replica's log continue the remote tier, which is committed history (rule 50).
- * Only an unclean election or a lost or restored volume leaves a log that does not. A backup is
- * downloaded piece by piece, with a new check after each. On the registry's loop, which looks at
- * the replica's role again whenever work on its files has ended.
+ * Ensures that an elected replica's log reaches the end of the partition's records in remote
+ * storage (the remote tier) and agrees with them, because uploaded records are committed. Only an
+ * unclean election or a lost or restored volume leaves a log that does not. For a tiered topic,
+ * such a log is replaced with an empty one that starts at the tier's end. For a topic that is only
+ * backed up, the missing records are downloaded in pieces, with a new check after each.
  *
- * <p>The log of a restored topic then learns which of its batches are inherited (rule 52).
+ * <p>The log of a restored topic is then told which of its batches came from the original topic.
+ * See rules 50 and 52 in docs/internals/replication.md.
+ *
+ * <p>Runs on the registry's event loop, which re-evaluates the replica's role whenever its file
+ * work finishes.
  */
 final class TierAlignment {
 
@@ -50,18 +55,22 @@ final class TierAlignment {
     private int leaderEpoch = -1;
 
     /** The leader epoch of the attempt that is in progress or has succeeded, or -1. */
-    private int begunIn = -1;
+    private int attemptEpoch = -1;
 
-    private int alignedIn = -1;
+    private int alignedEpoch = -1;
 
     /**
-     * The store has no later uploads than the metadata. Only a restart of the node changes that.
+     * Whether the object store is known to have no uploads that the metadata lacks. That can change
+     * only across a restart of the node.
      */
     private boolean storeChecked;
 
     private boolean checkedAsFollower;
 
-    /** What the last check of the store has found. Any thread. */
+    /**
+     * The uploads that the metadata lacks, as found by the last check of the object store; null if
+     * there are none. Any thread.
+     */
     private volatile @Nullable LaterUploads laterUploads;
 
     private record LaterUploads(long generation, String reason) {}
@@ -70,7 +79,7 @@ final class TierAlignment {
     private volatile boolean restarting;
 
     /** The log has rejected the backup's next batches. Any thread. */
-    private volatile boolean unfit;
+    private volatile boolean mismatchesBackup;
 
     TierAlignment(
             TopicPartition name,
@@ -88,7 +97,7 @@ final class TierAlignment {
     }
 
     boolean isNeeded() {
-        return alignedIn != leaderEpoch
+        return alignedEpoch != leaderEpoch
                 && (tier.image().get().tiers().pointer(tier.id()).isPresent()
                         || tier.restored().isPresent());
     }
@@ -97,31 +106,36 @@ final class TierAlignment {
         return restarting;
     }
 
-    /** Begins unless it has begun in this epoch. */
+    /**
+     * Starts the alignment, unless it has already started in this leader epoch.
+     */
     void begin(PartitionLog log, FollowerFiles files) {
         int epoch = leaderEpoch;
         MetadataImage image = tier.image().get();
         Optional<TierPointer> pointer = image.tiers().pointer(tier.id());
-        // A later leader's pointer says nothing about this log. Its image is about to be applied.
+        // If the newest image has a later leader epoch, its tier pointer says nothing about this
+        // log. The registry is about to apply that image.
         boolean current =
                 image.partition(tier.id()).filter(now -> now.leaderEpoch() == epoch).isPresent();
-        if (begunIn == epoch || !current) {
+        if (attemptEpoch == epoch || !current) {
             return;
         }
         if (pointer.isPresent() && !storeChecked) {
-            begunIn = epoch;
+            attemptEpoch = epoch;
             checkStore(log, pointer.get(), epoch, files);
         } else if (pointer.isPresent()) {
-            begunIn = epoch;
+            attemptEpoch = epoch;
             files.run(() -> check(log, pointer.get(), epoch, files));
         } else if (tier.restored().isPresent()) {
-            begunIn = epoch;
+            attemptEpoch = epoch;
             files.run(() -> finish(log, epoch, files));
         }
     }
 
     /**
-     * After all volumes have gone back in time, writes would get the offsets of uploaded records.
+     * Checks that the object store has no uploads that the metadata lacks. It can have some after
+     * all volumes were restored from snapshots, and new writes would then reuse the offsets of
+     * uploaded records.
      */
     private void checkStore(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
         var unused =
@@ -159,10 +173,10 @@ final class TierAlignment {
     }
 
     /**
-     * Any thread.
+     * Rejects writes while the object store has uploads that the metadata lacks, because restoring
+     * those would replace the new records. Any thread.
      *
-     * @throws RejectedException NOT_READY while a restore would replace new records by later
-     *     uploads
+     * @throws RejectedException NOT_READY
      */
     void checkMayWrite() {
         LaterUploads later = laterUploads;
@@ -178,7 +192,10 @@ final class TierAlignment {
         }
     }
 
-    /** Saves a failover the wait for the store. A failure may only mean that the image lags. */
+    /**
+     * Checks the object store while this replica follows, so that a failover need not wait for the
+     * check. A failure is ignored, because it may only mean that this node's image lags.
+     */
     void checkStoreAsFollower() {
         if (storeChecked || checkedAsFollower || laterUploads != null) {
             return;
@@ -195,18 +212,24 @@ final class TierAlignment {
                         .thenRun(() -> loop.submit(() -> storeChecked = laterUploads == null));
     }
 
-    /** The log has all records of the tier, if there is one. */
+    /**
+     * Completes the alignment, once the log reaches the end of the remote tier or there is no tier.
+     */
     private void finish(PartitionLog log, int epoch, FollowerFiles files) {
         try {
             tier.restored()
                     .ifPresent(topic -> log.tiering().inheritBefore(inheritedEnd(log, topic)));
-            loop.submit(() -> alignedIn = epoch);
+            loop.submit(() -> alignedEpoch = epoch);
         } catch (RejectedException e) {
             retryLater(e, epoch, files);
         }
     }
 
-    /** Without its tier, a partition can lose the restored records and use their offsets again. */
+    /**
+     * The end of the records that came from the original topic. It is capped at the end of their
+     * leader epochs in this log, because a partition without a remote tier can lose restored
+     * records and reuse their offsets.
+     */
     private long inheritedEnd(PartitionLog log, TierFact.Restored topic) {
         return Math.min(
                 topic.endOffset(tier.id().partition()),
@@ -264,13 +287,16 @@ final class TierAlignment {
         return own.leaderEpoch() == epoch ? own.endOffset() : -1;
     }
 
-    /** With tiering turned off meanwhile, it may be leading already. */
+    /**
+     * Whether the attempt of this epoch is still needed. If tiering was turned off meanwhile, the
+     * replica may already be leading.
+     */
     private boolean isElected(int epoch) {
-        return epoch == leaderEpoch && isNeeded() && begunIn == epoch;
+        return epoch == leaderEpoch && isNeeded() && attemptEpoch == epoch;
     }
 
     private void checkAgain(int epoch) {
-        begunIn = begunIn == epoch ? -1 : begunIn;
+        attemptEpoch = attemptEpoch == epoch ? -1 : attemptEpoch;
     }
 
     private void restartIfElected(ProducerSnapshot producers, int epoch, FollowerFiles files) {
@@ -283,17 +309,18 @@ final class TierAlignment {
     private void restart(ProducerSnapshot producers, int epoch, FollowerFiles files) {
         boolean repeats = false;
         try {
-            PartitionLog begun = files.restart(producers.offset(), Optional.of(producers));
-            loop.submit(() -> onRestarted.accept(begun));
-            unfit = false;
+            PartitionLog newLog = files.restart(producers.offset(), Optional.of(producers));
+            loop.submit(() -> onRestarted.accept(newLog));
+            mismatchesBackup = false;
             if (tier.isBackedUp(tier.image().get())) {
                 loop.submit(() -> checkAgain(epoch));
             } else {
-                finish(begun, epoch, files);
+                finish(newLog, epoch, files);
             }
-            saveMark(begun, epoch, files);
+            saveMark(newLog, epoch, files);
         } catch (RejectedException e) {
-            // The old log is deleted, so the replica could not even follow a later leader.
+            // The old log is already deleted, so the restart must be repeated. Without a log the
+            // replica could not even follow a later leader.
             repeats = e.code() == ErrorCode.DISK_FULL;
             retryLater(e, epoch, files);
         } finally {
@@ -305,17 +332,20 @@ final class TierAlignment {
         }
     }
 
-    private void saveMark(PartitionLog begun, int epoch, FollowerFiles files) {
+    private void saveMark(PartitionLog newLog, int epoch, FollowerFiles files) {
         try {
-            begun.history().save(HistoryMark.reaching(epoch));
+            newLog.history().save(HistoryMark.reaching(epoch));
         } catch (RejectedException e) {
             retryLater(e, epoch, files);
         }
     }
 
-    /** It leads in this epoch, so nothing may restart its log any more. */
+    /**
+     * Called when the replica starts to lead. Its log must not be replaced in this epoch from then
+     * on.
+     */
     void end() {
-        alignedIn = leaderEpoch;
+        alignedEpoch = leaderEpoch;
         storeChecked = laterUploads == null;
     }
 
@@ -327,8 +357,8 @@ final class TierAlignment {
         loop.schedule(
                 RETRY,
                 () -> {
-                    if (begunIn == epoch) {
-                        begunIn = -1;
+                    if (attemptEpoch == epoch) {
+                        attemptEpoch = -1;
                         files.run(() -> {});
                     }
                 });
@@ -358,7 +388,7 @@ final class TierAlignment {
 
         @Override
         public boolean mayResume() {
-            return !unfit;
+            return !mismatchesBackup;
         }
 
         @Override
@@ -389,7 +419,7 @@ final class TierAlignment {
                                     + " downloading it from its start partition={} logEndOffset={}",
                             name,
                             log.logEndOffset());
-                    unfit = true;
+                    mismatchesBackup = true;
                     loop.submit(() -> checkAgain(epoch));
                     return;
                 }
@@ -404,7 +434,7 @@ final class TierAlignment {
                 }
                 loop.submit(() -> checkAgain(epoch));
             } catch (RejectedException e) {
-                unfit =
+                mismatchesBackup =
                         e.code() == ErrorCode.INVALID_TXN_STATE
                                 || e.code() == ErrorCode.OFFSET_OUT_OF_RANGE;
                 done.completeExceptionally(e);

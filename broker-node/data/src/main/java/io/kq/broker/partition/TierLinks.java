@@ -8,7 +8,10 @@ import io.kq.protocol.tier.TierPointer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What the replicas of tiered topics need of other nodes and of the store. Never blocks. */
+/**
+ * The calls that replicas of tiered topics make to other nodes and to the object store. A {@link
+ * TierPointer} is the metadata's record of a partition's uploaded offset range. No method blocks.
+ */
 public interface TierLinks {
 
     /** Commits a later log start offset. Completes when this node's image shows it. */
@@ -20,25 +23,35 @@ public interface TierLinks {
      */
     CompletableFuture<Boolean> requireNotAhead(TopicIdPartition partition, TierPointer tier);
 
-    /** The producers at the end of a tier, from the footer of its last object. */
+    /**
+     * The producer state at the end of the uploaded records, from the footer of the last object.
+     */
     CompletableFuture<ProducerSnapshot> producersAtEnd(
             TopicIdPartition partition, TierPointer tier);
 
-    /** The producers at an offset of the leader's log; empty if it no longer has that offset. */
+    /**
+     * The producer state at an offset of the leader's log; empty if the log no longer has that
+     * offset.
+     */
     CompletableFuture<Optional<ProducerSnapshot>> producersOfLeader(
             TopicIdPartition partition, long offset);
 
     /**
-     * Uploads a led partition's records before an offset now. Completes with false if that takes
-     * long.
+     * Uploads the records before an offset now, for a partition that this node leads. Completes
+     * with false if the upload does not finish in time.
      */
     CompletableFuture<Boolean> upload(TopicIdPartition partition, long endOffset);
 
-    /** Calls one of the target's two actions, or fails. The backup must not be empty. */
+    /**
+     * Performs one step of a backup download, which either restarts the target's log or appends
+     * batches to it. The backup must not be empty.
+     */
     CompletableFuture<?> download(
             TopicIdPartition partition, TierPointer backup, CopyTarget target);
 
-    /** Of a node that is not connected to any. */
+    /**
+     * The links of a node without tiered storage.
+     */
     TierLinks NONE =
             new TierLinks() {
                 @Override

@@ -20,10 +20,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A partition's remote tier and its local log, read as one log. Any thread.
+ * Reads a partition's records in remote storage (the remote tier) and its local log as one log. Any
+ * thread may call it.
  *
- * <p>Whatever needs the tier may throw a {@link RemoteMissException}, and never waits for the
- * store. The local start may move during any call, so a local result counts only if it has not.
+ * <p>No method waits for the object store: it throws a {@link RemoteMissException} if data must
+ * first be downloaded. Local retention may advance the local log start during any call, in which
+ * case the call repeats its local work.
  */
 record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tier) {
 
@@ -50,7 +52,10 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
         return remote(offset, offset).read(offset, bound, maxBytes, committed);
     }
 
-    /** The tier, if it has these offsets. The pointer lags only for a moment. */
+    /**
+     * Returns the remote log, or throws a retriable error if the uploaded range in the metadata
+     * does not cover these offsets. That range lags only briefly.
+     */
     private RemoteLog remote(long firstOffset, long lastOffset) {
         TierPointer pointer =
                 tier.pointer()
@@ -124,12 +129,18 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
         return local.logStartOffset() != localStart && tier.pointer().isPresent();
     }
 
-    /** The pointer's start moves first, so the local log can have records before it. */
+    /**
+     * Whether the record is before the log start. DeleteRecords advances the start in the metadata
+     * first, so the local log can still have such records.
+     */
     private static boolean isDeleted(Optional<TimestampAndOffset> found, long start) {
         return found.isPresent() && found.get().offset() < start;
     }
 
-    /** The first local record of at least a timestamp, or the {@code newest} of those. */
+    /**
+     * Scans the local log for the first record with a timestamp of at least {@code floorMillis}. If
+     * {@code newest} is set, returns the one with the largest timestamp instead.
+     */
     private Optional<TimestampAndOffset> scan(
             long start, long bound, long floorMillis, boolean newest) {
         Optional<TimestampAndOffset> best = Optional.empty();
@@ -186,7 +197,10 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
         }
     }
 
-    /** As {@link PartitionLog#endOffsetForEpoch}. */
+    /**
+     * The end of a leader epoch, as {@link PartitionLog#endOffsetForEpoch}, but also for epochs in
+     * remote storage or of a mirror's source.
+     */
     EpochEnd endOfEpoch(int epoch) {
         OptionalLong ofSource =
                 local.mirror()

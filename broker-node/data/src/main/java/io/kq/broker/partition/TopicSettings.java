@@ -21,18 +21,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a topic's configs mean for its partitions: what it sets, over this node's defaults. An
- * internal topic ignores those, which are chosen for applications.
+ * Resolves the effective configs of a topic: its own values, and otherwise this node's defaults. An
+ * internal topic ignores the node's defaults, which are chosen for applications.
  *
- * @param defaults in plain form; a config that is missing has its built-in default
+ * @param defaults this node's defaults as text; a config that is missing has its built-in default
  */
 public record TopicSettings(Map<TopicConfig, String> defaults) {
 
-    /** Of a node that sets no default. */
+    /**
+     * The settings of a node that sets no defaults.
+     */
     public static final TopicSettings BUILT_IN = new TopicSettings(Map.of());
 
-    /** The local retention that stands for the total one. */
-    private static final long AS_TOTAL = -2;
+    /**
+     * The value of {@code local.retention.ms} or {@code local.retention.bytes} that means "the same
+     * as the total retention".
+     */
+    private static final long SAME_AS_TOTAL = -2;
 
     public TopicSettings {
         defaults = Map.copyOf(defaults);
@@ -44,7 +49,8 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
     }
 
     private String text(TopicConfig config, TopicImage topic) {
-        // A default must not begin to compact records that are being uploaded.
+        // A tiered topic ignores the node's default cleanup.policy, which could otherwise compact
+        // records that are being uploaded.
         boolean ownPolicy = config == TopicConfig.CLEANUP_POLICY && topic.isTiered();
         return topic.internal() || ownPolicy || topic.configs().containsKey(config.key())
                 ? config.text(topic.configs())
@@ -90,7 +96,9 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 agesByTimestamp);
     }
 
-    /** Empty for {@code producer}, which names no codec. */
+    /**
+     * The topic's compression; empty for {@code compression.type=producer}.
+     */
     private Optional<Compression> compression(TopicImage topic) {
         String type = text(TopicConfig.COMPRESSION_TYPE, topic);
         Optional<CompressionCodec> codec =
@@ -113,7 +121,10 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
         return includes(TopicConfig.CLEANUP_POLICY, topic, "compact");
     }
 
-    /** What is to be compacted after a time has to be in a closed segment by then. */
+    /**
+     * The age at which a segment is rolled. For a compacted topic it is at most {@code
+     * max.compaction.lag.ms}, because the active segment is never compacted.
+     */
     private long segmentAgeMillis(TopicImage topic) {
         long age = number(TopicConfig.SEGMENT_MS, topic);
         return isCompacted(topic)
@@ -121,7 +132,9 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 : age;
     }
 
-    /** How the topic's partitions are compacted; empty: not at all. */
+    /**
+     * The topic's compaction policy; empty if it is not compacted.
+     */
     Optional<CompactionPolicy> compaction(TopicImage topic) {
         return isCompacted(topic)
                 ? Optional.of(
@@ -145,8 +158,8 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
         long millis = number(TopicConfig.LOCAL_RETENTION_MS, topic);
         long bytes = number(TopicConfig.LOCAL_RETENTION_BYTES, topic);
         return new RetentionPolicy(
-                millis == AS_TOTAL ? total.retentionMillis() : millis,
-                bytes == AS_TOTAL ? total.retentionBytes() : bytes);
+                millis == SAME_AS_TOTAL ? total.retentionMillis() : millis,
+                bytes == SAME_AS_TOTAL ? total.retentionBytes() : bytes);
     }
 
     /** How long and up to which size the topic's records are kept. */

@@ -25,15 +25,17 @@ public record PendingAppend(
         boolean needsMinIsr,
         AppendOrigin origin) {
 
-    /** A producer's offer that is rejected below {@code min.insync.replicas}. */
+    /**
+     * Creates a producer's append that is rejected below {@code min.insync.replicas}.
+     */
     public PendingAppend(
             BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
         this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);
     }
 
     /**
-     * Appends the first of these {@linkplain #isLike alike} offers, and those that fit in the same
-     * write.
+     * Appends the first of {@code offers} and any following ones that fit in the same write, and
+     * returns their outcomes. All must have the {@linkplain #isLike same options}.
      */
     public static List<AppendOutcome> append(
             List<PendingAppend> offers, PartitionLog log, int leaderEpoch, long nowMillis) {

@@ -58,7 +58,8 @@ public final class LogDeletions {
 
     /**
      * Removes the logs of the store that are not {@code hosted}. It deletes those that the metadata
-     * is known to have {@code removed}, and sets the others aside.
+     * is known to have {@code removed}, and sets the others aside, which keeps their files for an
+     * operator.
      */
     public void removeAllBut(Set<TopicIdPartition> hosted, Predicate<TopicIdPartition> removed) {
         for (TopicIdPartition id : store.partitions()) {

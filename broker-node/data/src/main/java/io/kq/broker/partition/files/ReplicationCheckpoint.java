@@ -29,7 +29,10 @@ public final class ReplicationCheckpoint implements CheckpointStore {
 
     private final ChecksummedFile file;
 
-    /** The cluster id is in the header because a restored cluster has another epoch history. */
+    /**
+     * Creates the checkpoint. Its header has the cluster id, so that a restored cluster, whose
+     * leader epochs differ, ignores the file.
+     */
     public ReplicationCheckpoint(Path dataDirectory, String clusterId) {
         this.file =
                 new ChecksummedFile(

@@ -8,12 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The newest metadata that a data directory has seen. Pure.
+ * The newest position in the metadata log that a data directory has seen. It is used to detect that
+ * the metadata was rolled back. Pure.
  *
- * @param sequence of the last metadata batch
- * @param term of that batch; empty below {@code metadata.version} 10
- * @param replicas the logs that this metadata accounted for
- * @param refused the node has since refused to run with the quorum's metadata
+ * @param sequence the sequence number of the last metadata batch
+ * @param term the controller term of that batch; empty below {@code metadata.version} 10
+ * @param replicas the local logs that this metadata assigned to the node, or whose deletion was
+ *     pending
+ * @param refused whether the node has since detected a rollback and stopped
  */
 public record SeenMetadata(
         long sequence,

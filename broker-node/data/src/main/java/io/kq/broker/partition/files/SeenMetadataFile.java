@@ -25,7 +25,10 @@ public final class SeenMetadataFile {
 
     private final ChecksummedFile file;
 
-    /** The cluster id is in the header because a restored cluster has another history. */
+    /**
+     * Creates the accessor. The file's header has the cluster id, so that a restored cluster, whose
+     * metadata log differs, ignores it.
+     */
     public SeenMetadataFile(Path dataDirectory, String clusterId) {
         this.file =
                 new ChecksummedFile(
@@ -65,7 +68,10 @@ public final class SeenMetadataFile {
                 Long.parseLong(position[0]), term, replicas, Boolean.parseBoolean(position[1]));
     }
 
-    /** A failure is only logged: an outdated file detects less, and explains fewer logs. */
+    /**
+     * Writes the file, and only logs a failure. With an outdated file, the node detects fewer
+     * rollbacks and sets aside some logs that it could have deleted.
+     */
     public void write(SeenMetadata seen) {
         Map<UUID, StringBuilder> topics = new TreeMap<>();
         for (TopicIdPartition id : seen.replicas()) {

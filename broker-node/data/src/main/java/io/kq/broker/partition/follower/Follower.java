@@ -5,7 +5,10 @@ import io.kq.protocol.TopicPartition;
 import io.kq.protocol.record.BatchBytes;
 import java.util.List;
 
-/** The callbacks through which a replication stream drives a follower replica. Any thread. */
+/**
+ * The callbacks through which a replication stream drives a follower replica. A {@code generation}
+ * is the sequence number of the subscription that a message belongs to. Any thread may call them.
+ */
 public interface Follower {
 
     TopicPartition partition();

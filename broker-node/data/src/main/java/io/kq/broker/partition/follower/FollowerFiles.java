@@ -12,8 +12,9 @@ public interface FollowerFiles {
     void run(Runnable work);
 
     /**
-     * The producers with which the log would {@link #restart} at an offset. Those of a tiered topic
-     * come from the leader, because the batches that show them are not copied.
+     * The producer state for a {@link #restart} at an offset; empty if none is needed or known. For
+     * a tiered topic it comes from the leader, because the follower does not copy the earlier
+     * batches from which it could be rebuilt.
      */
     default CompletableFuture<Optional<ProducerSnapshot>> producersAt(long startOffset) {
         return CompletableFuture.completedFuture(Optional.empty());

@@ -5,15 +5,18 @@ import io.kq.protocol.record.BatchBytes;
 import java.util.List;
 
 /**
- * Detects that a replica that copies a log has missed a tombstone, and so may keep a deleted key
- * (rule 8). Only a copy from a single source is safe: that source had removed the key's values
- * first. One thread at a time.
+ * Detects that compaction has removed a tombstone before this replica copied it, so that the
+ * replica may keep a deleted key forever. A log that was copied entirely in one leader epoch is
+ * safe, because that leader removed the key's values before the tombstone. One thread at a time may
+ * use it.
  */
 public final class MissedTombstones {
     /** All records of the log were copied in this leader epoch; -1: unknown. */
     private volatile int copiedInEpoch = -1;
 
-    /** The log has only what it has copied in this leader epoch. */
+    /**
+     * Records that the log is empty, so that all its records will come from this leader epoch.
+     */
     void onRestarted(int leaderEpoch) {
         copiedInEpoch = leaderEpoch;
     }

@@ -56,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * Truncations and other blocking changes run through {@link FollowerFiles}.
  *
  * <p>Invariants: it appends only what the leader of its current epoch pushes, and no batch of a
- * later epoch (R11). While it follows, {@code acknowledged end <= log end}. Its log is truncated or
+ * later epoch. While it follows, {@code acknowledged end <= log end}. Its log is truncated or
  * replaced only in {@link Phase#TRUNCATING}, which excludes appends. A violation takes the replica
  * out of service.
  */
@@ -254,7 +254,8 @@ public final class PartitionFollower implements Follower {
 
     private boolean hasMissedTombstone(
             List<BatchBytes> batches, int leaderEpoch, long highWatermark) {
-        // A mirror also appends batches that its source has compacted, and the ISR must take those.
+        // A mirror's leader also appends batches that its source has compacted. The ISR must accept
+        // those, so only committed batches are checked.
         long endOffset = log.mirror().isPresent() ? highWatermark : Long.MAX_VALUE;
         if (!missedTombstones.existIn(batches, endOffset, log, leaderEpoch)) {
             return false;
@@ -268,8 +269,10 @@ public final class PartitionFollower implements Follower {
     }
 
     /**
-     * Batches are replicated whole. After a crash between these steps the log starts too early,
-     * which keeps the replica out of the ISR until it has followed the leader's log start (R18).
+     * Replaces the log when the leader's log start is inside a batch: appends the whole batch, and
+     * then deletes its records before the start. After a crash between these steps the log starts
+     * too early, which keeps the replica out of the ISR until it has adopted the leader's log
+     * start.
      */
     private void restartInBatch(BatchBytes pushed, long startOffset, int leaderEpoch) {
         // The pushed bytes are valid only during the call.
@@ -460,7 +463,8 @@ public final class PartitionFollower implements Follower {
                         step(new FollowerInput.StorageHealth(true));
                         Runnable restart = unfinishedRestart;
                         if (restart != null && e.code() == ErrorCode.DISK_FULL) {
-                            // The deleted log would never become writable again.
+                            // The old log is already deleted, so the replica has no usable log
+                            // until the restart is repeated.
                             timers.schedule(RESTART_RETRY, () -> changeLog(operation, restart));
                             return;
                         }

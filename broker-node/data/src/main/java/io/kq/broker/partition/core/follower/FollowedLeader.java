@@ -7,7 +7,7 @@ import io.kq.protocol.history.History;
  *
  * @param nodeId {@link #NOBODY} if nobody leads, or the follower's own node does
  * @param leaderEpoch the current leader epoch, which a period without a leader also has
- * @param history the partition's history as of that epoch
+ * @param history the partition's history as of that epoch, which an unclean election starts anew
  */
 public record FollowedLeader(int nodeId, int leaderEpoch, History history) {
 

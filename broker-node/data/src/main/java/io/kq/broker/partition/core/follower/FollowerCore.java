@@ -37,6 +37,11 @@ import java.util.List;
  * acknowledge, and when to truncate or restart the log. To <em>restart</em> a log is to replace it
  * with an empty one at a given offset.
  *
+ * <p>A <em>mark</em> is a {@link HistoryMark}, which is saved with the log and names the epoch of a
+ * leader whose log it is a prefix of. Elections use it to compare logs. A <em>generation</em>
+ * numbers the follower's subscriptions. Rule numbers refer to docs/internals/replication.md, and
+ * "R11" and the like to docs/internals/invariants.md.
+ *
  * <p>It is pure and thread-safe: the same state, input and time give the same result. The caller
  * keeps the state and executes the effects.
  *
@@ -62,7 +67,8 @@ public final class FollowerCore {
     /**
      * The exclusive end of what consumers may read, or {@link #NOT_READABLE} (rule 42, R19). It is
      * the high watermark, unless the log is being truncated or is known to differ from the
-     * leader's. One that was learned before an unclean election says nothing about the present log.
+     * leader's. A high watermark that was learned before an unclean election says nothing about the
+     * present log.
      */
     public long readableEnd(FollowerState state) {
         boolean intact = state.phase() != Phase.TRUNCATING && state.phase() != Phase.HALTED;
@@ -154,7 +160,9 @@ public final class FollowerCore {
         return new Step(state, List.of());
     }
 
-    /** Ignores an older leader epoch (M9). In a new one, even a halted replica subscribes again. */
+    /**
+     * Ignores an older leader epoch. In a new one, even a halted replica subscribes again.
+     */
     private static Step onLeaderChanged(FollowerState state, FollowedLeader leader) {
         if (leader.leaderEpoch() < state.leader().leaderEpoch() || leader.equals(state.leader())) {
             return noEffects(state);
@@ -231,7 +239,7 @@ public final class FollowerCore {
             // The leader has accepted this log, but only a saved mark proves that in an election.
             return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
-        if (state.phase() == Phase.SUBSCRIBING && commitsLate(state, input.leaderHighWatermark())) {
+        if (state.phase() == Phase.SUBSCRIBING && mayCommitOldRecords(state, input.leaderHighWatermark())) {
             return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
         List<FollowerEffect> effects = new ArrayList<>(2);
@@ -254,9 +262,10 @@ public final class FollowerCore {
     }
 
     /**
-     * Whether the leader has accepted a log that may not be a copy of its own. The log may have
-     * lost segments that the leader still has (rule 48). Or it ends at the leader's log start, so
-     * that nothing was compared, in records that are not known to be the leader's (rule 8).
+     * Whether the leader has accepted a log that may not be a copy of its own. There are two cases.
+     * The log may have lost segments that the leader still has (rule 48). Or it ends exactly at the
+     * leader's log start, so that the leader compared nothing, and its last records are not known
+     * to be the leader's (rule 8).
      */
     private static boolean isUnverified(FollowerState state, long leaderLogStart) {
         LogEnds log = state.log();
@@ -272,10 +281,11 @@ public final class FollowerCore {
     }
 
     /**
-     * Whether its acknowledgement may commit old records at offsets where a leader in between wrote
-     * others (Raft, figure 8). Only a saved mark then shows an election which to keep (rule 46).
+     * Whether this follower's acknowledgement may commit old records at offsets where the leader of
+     * an intermediate epoch wrote others (Raft, figure 8). The follower must then save a mark
+     * first, so that a later election knows which records to keep (rule 46).
      */
-    private static boolean commitsLate(FollowerState state, long leaderHighWatermark) {
+    private static boolean mayCommitOldRecords(FollowerState state, long leaderHighWatermark) {
         LogEnds log = state.log();
         int epoch = state.leader().leaderEpoch();
         return log.lastEpoch() < epoch - 1
@@ -288,7 +298,10 @@ public final class FollowerCore {
         return new Step(state.with(Phase.TRUNCATING), List.of(unsubscribe(state), change));
     }
 
-    /** In a later epoch the log may no longer be the one that the controller compared. */
+    /**
+     * Deletes records as the controller requires for an election. The request is ignored in a later
+     * epoch, when the log may no longer be the one that the controller compared.
+     */
     private static Step onLogStartRequired(FollowerState state, LogStartRequired input) {
         boolean applies =
                 input.leaderEpoch() == state.leader().leaderEpoch()
@@ -352,7 +365,7 @@ public final class FollowerCore {
                         log,
                         watermark.raised(
                                 watermark.told(), state.leader().leaderEpoch(), log.endOffset()));
-        if (next.phase() == Phase.FOLLOWING && commitsLate(next, watermark.told())) {
+        if (next.phase() == Phase.FOLLOWING && mayCommitOldRecords(next, watermark.told())) {
             return beginLogChange(next, new SaveMark(next.leader().leaderEpoch()));
         }
         return !next.fsync() && next.phase() == Phase.FOLLOWING
@@ -423,8 +436,9 @@ public final class FollowerCore {
     }
 
     /**
-     * A log start claims that the records before it were deleted on purpose, so a log restarts only
-     * at the leader's. If that is not known yet it restarts at 0, and the first push moves it.
+     * Chooses between truncating the log and restarting it. A log start offset implies that the
+     * records before it were deleted on purpose, so a log restarts only at the leader's log start.
+     * If that is not known yet, it restarts at 0, and the first push advances it.
      */
     private static FollowerEffect truncation(FollowerState state, Diverged input, long point) {
         boolean atLeaderStart = input.epoch() < 0;

@@ -1,6 +1,9 @@
 package io.kq.broker.partition.core.follower;
 
-/** An action that the caller of {@link FollowerCore#step} must take, in the order given. */
+/**
+ * An action that the caller of {@link FollowerCore#step} must take, in the order given. A {@code
+ * generation} is the sequence number of one of the follower's subscriptions.
+ */
 public sealed interface FollowerEffect {
 
     /** Subscribes to the leader's log from the follower's log end. */
@@ -32,8 +35,8 @@ public sealed interface FollowerEffect {
     record Restart(long startOffset, int leaderEpoch) implements FollowerEffect {}
 
     /**
-     * Marks the log as a prefix of this epoch's leader's log; {@link FollowerInput.LogChanged}
-     * follows.
+     * Saves a history mark, a durable record that the log is a prefix of the log of this epoch's
+     * leader; {@link FollowerInput.LogChanged} follows.
      */
     record SaveMark(int leaderEpoch) implements FollowerEffect {}
 

@@ -1,6 +1,9 @@
 package io.kq.broker.partition.core.follower;
 
-/** An event that {@link FollowerCore} handles. */
+/**
+ * An event that {@link FollowerCore} handles. A {@code generation} is the sequence number of one of
+ * the follower's subscriptions.
+ */
 public sealed interface FollowerInput {
 
     /** The metadata image shows this leader, or no leader to follow. */

@@ -31,7 +31,10 @@ public record FollowerState(
         SUBSCRIBING,
         /** The leader has accepted the subscription and pushes records. */
         FOLLOWING,
-        /** The log is being truncated, restarted or marked. Nothing is appended meanwhile. */
+        /**
+         * The log is being truncated or replaced, or its history mark is being saved. Nothing is
+         * appended meanwhile.
+         */
         TRUNCATING,
         /** The subscription was rejected or lost. The follower backs off before the next. */
         PAUSING,

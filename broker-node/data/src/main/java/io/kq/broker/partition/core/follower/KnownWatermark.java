@@ -19,8 +19,8 @@ public record KnownWatermark(long offset, int epoch, long told) {
     /**
      * The high watermark that this replica starts from as the leader of {@code leaderEpoch} (rule
      * 15). The winner of an unclean election defines what is committed from then on. A later leader
-     * that has not heard from that one may still have records that the election discarded, and it
-     * must commit them again before consumers see them.
+     * that has not replicated from that winner may still have records that the election discarded,
+     * and it must commit them again before consumers see them.
      */
     public long asLeader(int leaderEpoch, History history, long logStart) {
         KnownWatermark valid = history.beganIn(leaderEpoch) ? this : in(history, logStart);

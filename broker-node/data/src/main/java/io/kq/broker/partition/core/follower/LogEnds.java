@@ -10,7 +10,7 @@ import io.kq.protocol.history.HistoryMark;
  * @param durableEndOffset all records below it are synced to disk
  * @param lastEpoch the leader epoch of the last batch, or -1 if there is none
  * @param durableStartOffset the start that survives a crash, which lags during a deletion
- * @param mark the history mark that is saved with the log
+ * @param mark the saved record of which leader epoch's history the log belongs to
  */
 public record LogEnds(
         long startOffset,

@@ -1,6 +1,8 @@
 package io.kq.broker.partition.core.leader;
 
-/** Whether a leader accepts a write, or why it rejects it (rules 27, 28 and 2). */
+/**
+ * Whether a leader accepts a write ({@link #TAKEN}), or why it rejects it.
+ */
 public enum Admission {
     TAKEN,
     /** The leader has resigned. */

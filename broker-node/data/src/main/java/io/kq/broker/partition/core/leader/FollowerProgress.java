@@ -3,13 +3,13 @@ package io.kq.broker.partition.core.leader;
 /**
  * A leader's immutable record of one follower's replication progress in the current epoch.
  *
- * @param brokerEpoch the follower's registered broker epoch; no other incarnation counts (R12)
- * @param generation the generation of its latest subscription, or 0 before the first
+ * @param brokerEpoch the follower's registered broker epoch; no other incarnation counts
+ * @param generation the sequence number of its latest subscription, or 0 before the first
  * @param endOffset the end that it acknowledged in this epoch and generation, or {@link #NO_END}.
  *     Invariant: never decreases within a generation
  * @param logStartOffset the durable log start that it reported with {@code endOffset}
- * @param caughtUpNanos the latest time for which it is known to have all that the leader had then,
- *     like Kafka's {@code lastCaughtUpTimeMs}
+ * @param caughtUpNanos the latest time at which the leader's log ended at an offset that the
+ *     follower has now reached, like Kafka's {@code lastCaughtUpTimeMs}
  * @param markOffset the leader's log end at {@code markNanos}. When the follower reaches it, {@code
  *     caughtUpNanos} advances to that time
  * @param subscribed whether it has an active subscription

@@ -50,10 +50,10 @@ final class IsrPolicy {
     }
 
     /**
-     * Whether the registered incarnation (R12) has acknowledged, in this epoch, up to the high
+     * Whether the follower's registered incarnation has acknowledged, in this epoch, up to the high
      * watermark and the start of the epoch. The second matters because a new leader's high
-     * watermark may be below committed records (R13). It must also have applied the leader's
-     * deletions (R18).
+     * watermark may be below committed records. The follower must also have applied the leader's
+     * deletions.
      */
     private static boolean hasCaughtUp(
             FollowerProgress progress, ReplicaView view, LeaderState state) {

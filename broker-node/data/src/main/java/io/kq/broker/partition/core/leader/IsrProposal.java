@@ -3,7 +3,7 @@ package io.kq.broker.partition.core.leader;
 import java.util.List;
 
 /**
- * A leader's request to replace the ISR, like Kafka's AlterPartition (rule 19).
+ * A leader's request to replace the ISR, like Kafka's AlterPartition.
  *
  * @param number identifies the proposal within the leader epoch, to match its response
  * @param partitionEpoch the controller accepts the proposal only if this is still current
@@ -16,7 +16,7 @@ public record IsrProposal(long number, int leaderEpoch, int partitionEpoch, List
     }
 
     /**
-     * A proposed member, as the incarnation that the leader knows.
+     * A proposed ISR member, with the broker epoch that the leader knows for it.
      *
      * @param brokerEpoch the controller accepts the proposal only if this is the registered one
      */

@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a partition leader. It advances the high watermark, decides which appends
  * are acknowledged, validates follower subscriptions, and proposes ISR changes.
  *
+ * <p>A <em>generation</em> numbers a follower's subscriptions, and the <em>own end</em> is the
+ * leader's log end, or with fsync its durable end. Rule numbers refer to
+ * docs/internals/replication.md, and "R11" and the like to docs/internals/invariants.md.
+ *
  * <p>It is pure and thread-safe: the same state, input and time give the same result. The caller
  * keeps the state and executes the effects.
  *

@@ -2,7 +2,8 @@ package io.kq.broker.partition.core.leader;
 
 /**
  * An action that the caller of {@link LeaderCore#step} must take. Any callbacks run after the
- * partition lock is released.
+ * partition lock is released. A {@code generation} is the sequence number of one of a follower's
+ * subscriptions.
  */
 public sealed interface LeaderEffect {
 
@@ -16,8 +17,8 @@ public sealed interface LeaderEffect {
     record AnswerCommitted(long highWatermark) implements LeaderEffect {}
 
     /**
-     * Fails all pending appends with an unknown outcome, because an epoch acknowledges only its own
-     * appends (R16).
+     * Fails all pending appends with an unknown outcome when the leader resigns, because the next
+     * leader may truncate them.
      */
     record AbandonWaiting() implements LeaderEffect {}
 

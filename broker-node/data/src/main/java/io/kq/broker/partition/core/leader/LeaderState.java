@@ -152,8 +152,10 @@ public record LeaderState(
     }
 
     /**
-     * Only committed records are deleted, and a deletion syncs the log. One that the replica began
-     * in its previous role may end above the high watermark that this epoch started from.
+     * Advances the log start, and raises the leader's own end and the high watermark to at least
+     * that offset. This is safe because only committed records are deleted, and a deletion syncs
+     * the log. It is needed because a deletion that began in the replica's previous role may end
+     * above this epoch's initial high watermark.
      */
     LeaderState withLogStart(long offset) {
         return new LeaderState(
@@ -181,7 +183,10 @@ public record LeaderState(
         return with(logEndOffset, ownEnd, highWatermark, isr, followers, pending);
     }
 
-    /** Records that already count still do: they were acknowledged under the previous setting. */
+    /**
+     * Applies a change of {@code flush}. Turning fsync on does not lower the leader's own end,
+     * because earlier records were acknowledged under the previous setting.
+     */
     LeaderState withFsync(boolean fsync) {
         return new LeaderState(
                 new LeaderTerm(term.nodeId(), term.leaderEpoch(), term.epochStartOffset(), fsync),

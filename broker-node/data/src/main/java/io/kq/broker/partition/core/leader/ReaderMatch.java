@@ -2,7 +2,10 @@ package io.kq.broker.partition.core.leader;
 
 import java.util.OptionalLong;
 
-/** Detects that records which a consumer has read are no longer in the log (rule 39). */
+/**
+ * Detects that records which a consumer has read are no longer in the log, as after an unclean
+ * election.
+ */
 public final class ReaderMatch {
 
     private ReaderMatch() {}

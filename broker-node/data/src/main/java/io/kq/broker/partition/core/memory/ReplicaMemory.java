@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * A replica's entry in the replication checkpoint: its high watermark, and the outages of other
- * replicas (rule 40). It may be older than the log, which is safe, or newer, which shows that the
- * log has lost records.
+ * replicas, which tell an election that it need not wait for them. The entry may be older than the
+ * log, which is safe, or newer, which shows that the log has lost records.
  *
  * @param watermarkEpoch the leader epoch in which {@code highWatermark} was learned, or -1
  * @param absences the other replicas that this one saw go down while it was in sync
@@ -36,8 +36,9 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
     public record Absence(Outage outage, long logEndOffset) {}
 
     /**
-     * The high watermark that a restarted replica starts from. One of an earlier history is void:
-     * the log may have been rewritten since without this memory being saved again.
+     * The high watermark that a restarted replica starts from. One that was saved before the last
+     * unclean election is ignored, because the log may have been rewritten since without a new
+     * checkpoint.
      */
     public KnownWatermark restored(long logEndOffset, History history) {
         return history.includes(watermarkEpoch)
@@ -46,8 +47,9 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
     }
 
     /**
-     * Takes the newer of the two high watermarks. A saved one above the log end is evidence of lost
-     * records, and stays until a later leader has sent one.
+     * Returns this entry with the newer of the saved and the current high watermark. A saved one
+     * above the log end is evidence of lost records, and stays until a later leader has sent
+     * another.
      */
     public ReplicaMemory knowing(KnownWatermark current) {
         boolean newer =
@@ -56,7 +58,10 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
         return newer ? new ReplicaMemory(current.offset(), current.epoch(), absences) : this;
     }
 
-    /** Forgets the outages that have ended and, while in sync, notes those that have begun. */
+    /**
+     * Returns this entry without the outages that have ended and, if this replica is in sync, with
+     * those that have begun.
+     */
     public ReplicaMemory seeing(
             int nodeId, long logEndOffset, PartitionImage partition, MetadataImage image) {
         boolean inSync = partition.isr().contains(nodeId) && !partition.unclean().contains(nodeId);
@@ -80,7 +85,8 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
     }
 
     /**
-     * What it reports for an election. An outage counts only if the log still reaches its offset.
+     * What the replica reports to the controller for an election. An outage is included only if the
+     * log still reaches the offset at which it was seen.
      */
     public Knowledge knowledge(long logEndOffset) {
         return new Knowledge(

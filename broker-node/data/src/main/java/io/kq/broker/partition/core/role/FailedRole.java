@@ -2,7 +2,9 @@ package io.kq.broker.partition.core.role;
 
 import io.kq.metadata.image.PartitionImage;
 
-/** What a replica does whose log is damaged or whose directory is offline (rule 38). */
+/**
+ * What a replica does if its log is damaged or its data directory is offline.
+ */
 public enum FailedRole {
     /** It is the leader, and proposes an ISR of the other members. */
     HAND_OVER,

@@ -20,9 +20,10 @@ import java.util.Optional;
  *
  * @param memory its entry in the last checkpoint, initially the one that the previous process saved
  * @param watermark the high watermark of its last role, from which the next role starts
- * @param generation the generation of its last subscription as a follower
+ * @param generation the sequence number of its last subscription as a follower
  * @param restored whether {@code watermark} has been initialized from {@code memory}
- * @param markTriedIn the last leader epoch for which it tried to save a leader's mark, or -1
+ * @param markTriedIn the last leader epoch for which it tried to save its history mark (the record
+ *     of the epoch that its log belongs to) as the leader, or -1
  */
 public record ReplicaState(
         ReplicaMemory memory,
@@ -37,7 +38,7 @@ public record ReplicaState(
     }
 
     /**
-     * Resumes from the high watermark that the previous process saved. Only the first call does.
+     * Restores the high watermark that the previous process saved. Later calls have no effect.
      */
     public ReplicaState resumed(LogEnds log, History history) {
         return restored
@@ -50,7 +51,10 @@ public record ReplicaState(
                         markTriedIn);
     }
 
-    /** The log is deleted, and with it all that was known about it. */
+    /**
+     * Returns the state after the log was deleted, which forgets the high watermark and the
+     * checkpoint entry.
+     */
     public ReplicaState withoutLog() {
         return new ReplicaState(ReplicaMemory.NONE, KnownWatermark.NONE, generation, restored, -1);
     }
@@ -59,7 +63,8 @@ public record ReplicaState(
     public ReplicaState following(FollowerState follower) {
         KnownWatermark known = follower.watermark();
         if (follower.log().mark().startInferred() && known.offset() > watermark.offset()) {
-            // No leader sent this offset. It is the inferred log start, which may be uncommitted.
+            // No leader sent this offset. It comes from a log start that was inferred from the
+            // remaining files, and may be uncommitted.
             known = watermark;
         }
         return new ReplicaState(memory, known, follower.generation(), restored, markTriedIn);
@@ -93,7 +98,9 @@ public record ReplicaState(
                 nowNanos);
     }
 
-    /** What a checkpoint would hold, apart from new outages. */
+    /**
+     * The replica's checkpoint entry with the current high watermark. New outages are not included.
+     */
     public ReplicaMemory remembered() {
         return memory.knowing(watermark);
     }

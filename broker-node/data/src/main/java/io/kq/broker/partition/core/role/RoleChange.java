@@ -25,9 +25,15 @@ public enum RoleChange {
     STOP_FOLLOWING,
     /** Wait for file work to finish. */
     WAIT,
-    /** Restart the log at the end of the remote tier, unless it continues the tier (rule 50). */
+    /**
+     * Replace the log with one that starts at the end of the uploaded records, unless it already
+     * reaches that offset and agrees with them.
+     */
     ALIGN_WITH_TIER,
-    /** Sync the log, and save the mark of this epoch's leader with it (rules 45, 46 and 48). */
+    /**
+     * Sync the log, and save its history mark: a record of this leader epoch, which later elections
+     * use to compare logs.
+     */
     SAVE_MARK,
     /** Send the controller its {@link #lateCommit}, and wait for the image that shows it. */
     ANNOUNCE_LATE_COMMIT,
@@ -88,7 +94,10 @@ public enum RoleChange {
                 : LEAD;
     }
 
-    /** Proposes the unchanged ISR, so that the controller records the leader's epoch (rule 47). */
+    /**
+     * Proposes the unchanged ISR, so that the controller records that this leader may commit
+     * records of earlier epochs (rule 47 in docs/internals/replication.md).
+     */
     public static IsrProposal lateCommit(TopicIdPartition id, int leaderEpoch, IsrView isr) {
         List<Member> members =
                 isr.committed().stream()
@@ -103,7 +112,10 @@ public enum RoleChange {
                 id.topicId(), id.partition(), leaderEpoch, isr.partitionEpoch(), members, true);
     }
 
-    /** Nobody if the partition has no leader, or the replica on {@code nodeId} is elected. */
+    /**
+     * The leader in the image, or {@link FollowedLeader#NOBODY} if there is none or it is the
+     * replica on {@code nodeId}.
+     */
     public static FollowedLeader leaderToFollow(int nodeId, PartitionImage partition) {
         boolean other = partition.hasLeader() && partition.leader() != nodeId;
         return new FollowedLeader(
@@ -113,29 +125,33 @@ public enum RoleChange {
     }
 
     /**
-     * Without its mark a comparison is at worst undecidable, so a failure to save it does not keep
-     * the replica from leading. On a full disk, only a leader can delete records to free space.
+     * Whether the replica must try to save a history mark before it leads. It tries once per epoch
+     * and leads even if that fails: without the mark, a later comparison of logs is at worst
+     * undecidable, and on a full disk only a leader can delete records to free space.
      */
     private static boolean needsMark(PartitionImage partition, ReplicaState state, LogEnds log) {
         return state.markTriedIn() < partition.leaderEpoch()
                 && (!partition.history().includes(log.mark())
                         || log.mark().startInferred()
-                        || commitsLate(partition, state, log));
+                        || mayCommitOldRecords(partition, state, log));
     }
 
-    /** The epoch of an unclean election is recorded already. */
+    /**
+     * Whether the controller must still be told of a late commit. It has already recorded the epoch
+     * of an unclean election.
+     */
     private static boolean needsAnnouncement(
             PartitionImage partition, ReplicaState state, LogEnds log) {
         return partition.lateCommitEpoch() < partition.leaderEpoch()
                 && !partition.history().beganIn(partition.leaderEpoch())
-                && commitsLate(partition, state, log);
+                && mayCommitOldRecords(partition, state, log);
     }
 
     /**
      * Whether this leader may commit old records at offsets where the leader of an epoch that it
      * missed wrote others (a <em>late commit</em>, rule 46).
      */
-    private static boolean commitsLate(PartitionImage partition, ReplicaState state, LogEnds log) {
+    private static boolean mayCommitOldRecords(PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());
         return partition.replicas().size() > 1

@@ -4,14 +4,17 @@ import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.protocol.tier.TierPointer;
 import java.util.function.LongSupplier;
 
-/** Decides whether an elected replica's log continues the remote tier (rule 50). */
+/**
+ * Decides whether an elected replica's log reaches the end of the partition's records in remote
+ * storage (the remote tier), and agrees with them.
+ */
 public final class TierMatch {
 
     private TierMatch() {}
 
     /**
-     * Whether the log contains the tier's end, as a leader's log must contain a follower's (rule
-     * 5). Nothing before the local start is compared.
+     * Whether the log reaches the tier's end offset in the tier's last leader epoch, which is the
+     * check that a leader applies to a follower's log. Nothing before the local start is compared.
      *
      * @param lastEpochEnd where the tier's last epoch ends in the log; -1 if the log lacks it
      */
