@@ -3,7 +3,9 @@ package io.kq.broker.partition.core.share;
 import io.kq.broker.partition.core.share.Losses.Suspicion;
 
 /**
- * The limits that the {@link Dispatcher} sets on what one fetch may acquire.
+ * The limits that the {@link Dispatcher} sets on what one share fetch may acquire. A record's
+ * {@link Suspicion} grows each time its delivery ends without an acknowledgement, as when it
+ * crashes its consumer.
  *
  * @param recordsMax a limit that also applies within a batch
  * @param highest the highest suspicion that an acquired record may have

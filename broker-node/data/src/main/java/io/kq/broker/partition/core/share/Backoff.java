@@ -2,7 +2,11 @@ package io.kq.broker.partition.core.share;
 
 import io.kq.runtime.RandomSource;
 
-/** The wait before a released or expired record is delivered again (KIP-1395). */
+/**
+ * The wait before a released or expired record is delivered again (KIP-1395).
+ *
+ * @param exponential whether the wait doubles with each delivery
+ */
 public record Backoff(long initialMillis, long maxMillis, boolean exponential) {
 
     public static final Backoff OFF = new Backoff(0, 0, false);

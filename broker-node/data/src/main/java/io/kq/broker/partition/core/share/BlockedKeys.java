@@ -18,7 +18,12 @@ final class BlockedKeys {
     private final Map<Long, RecordKey> byHead = new HashMap<>();
     private long count;
 
-    /** A record waits behind the one at {@code previous}. */
+    /**
+     * Notes that a new record waits behind the one at offset {@code previous}.
+     *
+     * @param previousIsHead whether that is the key's first unfinished record, so that the key was
+     *     not blocked before
+     */
     void onAdded(RecordKey key, long previous, boolean previousIsHead) {
         if (!previousIsHead) {
             named.computeIfPresent(
@@ -33,7 +38,12 @@ final class BlockedKeys {
         }
     }
 
-    /** A key's head has moved on to its next record. */
+    /**
+     * Notes that a key's first unfinished record has changed from offset {@code from} to {@code
+     * to}.
+     *
+     * @param stillBlocked whether further records wait behind the new one
+     */
     void onAdvanced(long from, long to, boolean stillBlocked) {
         count -= stillBlocked ? 0 : 1;
         RecordKey key = byHead.remove(from);

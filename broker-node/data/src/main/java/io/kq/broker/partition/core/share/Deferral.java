@@ -16,7 +16,10 @@ public record Deferral(long delayMillis, long retentionMillis, boolean byKey) {
     public static final long NO_DELAYS = -1;
     public static final Deferral NONE = new Deferral(NO_DELAYS, -1, false);
 
-    /** Due times are rounded up to this, so that neighbours become one range. */
+    /**
+     * Due times are rounded up to a multiple of this, so that adjacent records share a due time and
+     * form one range.
+     */
     private static final long STEP_MILLIS = 500;
 
     /** Whether records must be decoded before they are delivered. */
@@ -50,7 +53,10 @@ public record Deferral(long delayMillis, long retentionMillis, boolean byKey) {
         return retentionMillis >= 0 && delayMillis > retentionMillis;
     }
 
-    /** The range with which the record enters the queue: available, scheduled or archiving. */
+    /**
+     * The range with which the record enters the queue: available, waiting for its delivery time,
+     * or to be archived because it cannot be delivered.
+     */
     Range admitted(Preview.Entry record, boolean deadLetters, long nowMillis) {
         State state = firstState(record, deadLetters, nowMillis);
         long deadline =
@@ -73,8 +79,9 @@ public record Deferral(long delayMillis, long retentionMillis, boolean byKey) {
         if (dueMillis <= nowMillis) {
             return State.AVAILABLE;
         }
-        // Without a dead-letter topic, archiving would lose a record that a longer retention can
-        // still save.
+        // A record that is due after its retention ends becomes a dead letter. Without a
+        // dead-letter topic it waits instead, because archiving would lose a record that a longer
+        // retention could still save.
         return deadLetters
                         && retentionMillis >= 0
                         && record.deliverAtMillis() - sentMillis(record, nowMillis)

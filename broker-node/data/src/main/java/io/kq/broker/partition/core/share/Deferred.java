@@ -3,7 +3,8 @@ package io.kq.broker.partition.core.share;
 import java.util.List;
 
 /**
- * Counts of the records that a {@link Deferral} postpones, as far as the leader has looked ahead.
+ * Counts of the records that a {@link Deferral} postpones, among the records that the leader has
+ * decoded so far.
  *
  * @param scheduled the records whose delivery time has not come
  * @param blocked the records that wait only for an earlier record with their key

@@ -5,9 +5,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Divides a queue's records among the members that fetch from it, by giving each fetch an {@link
- * Allowance}. It applies only with fair delivery or key order. It also picks the one member that is
- * reserved for a record's final trial (see {@link Losses}).
+ * Divides a share partition's records among the members that fetch from it, by giving each fetch an
+ * {@link Allowance}. It applies only with fair delivery or key order.
+ *
+ * <p>It also picks the member for a record's <em>final trial</em>. That is the delivery of a record
+ * that has repeatedly gone unacknowledged and is near the delivery limit, to a member that holds no
+ * other record, so that a crash can be blamed on it.
  */
 final class Dispatcher {
 
@@ -18,13 +21,13 @@ final class Dispatcher {
     private static final long CANDIDATE_MILLIS = 500;
 
     /**
-     * The wait, per member, after which a fetch is stale. It limits a partition to 200 repeated
-     * fetches a second.
+     * A fetch is stale after it has waited this long for each active member. Stale fetches are
+     * repeated, so this limits a partition to 200 repeats a second.
      */
     private static final long FRESH_MILLIS = 5;
 
     private final Map<String, Long> lastFetchMillis = new HashMap<>();
-    private long sweptMillis;
+    private long lastCleanupMillis;
 
     /** The one member that is reserved for a final trial, while the others work on. */
     private String candidate = "";
@@ -34,7 +37,7 @@ final class Dispatcher {
     /**
      * What the member may acquire now.
      *
-     * @param ready how many records are known to be there for the members
+     * @param ready how many records are known to be available
      * @param parallelMax how many records all members can hold together
      */
     Allowance allow(
@@ -88,11 +91,11 @@ final class Dispatcher {
     }
 
     private int onFetch(String memberId, long nowMillis) {
-        if (nowMillis - sweptMillis >= PERIOD_MILLIS) {
+        if (nowMillis - lastCleanupMillis >= PERIOD_MILLIS) {
             lastFetchMillis
                     .values()
                     .removeIf(fetchMillis -> nowMillis - fetchMillis > PERIOD_MILLIS);
-            sweptMillis = nowMillis;
+            lastCleanupMillis = nowMillis;
         }
         lastFetchMillis.put(memberId, nowMillis);
         return lastFetchMillis.size();

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The offsets beyond a queue's end offset that its group has already finished elsewhere. The queue
- * hides them from reads and previews, so that they look like offsets without a record.
+ * The offsets beyond a share partition's end offset that its group has already finished elsewhere,
+ * such as in the cluster from which the topic was mirrored or restored. They are hidden from reads,
+ * so that they look like offsets without a record.
  */
 record FinishedAhead(OffsetRanges offsets) {
     static final FinishedAhead NONE = new FinishedAhead(OffsetRanges.NONE);

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the members that hold record locks in one queue, and keeps each member's {@link Workload}
- * up to date. It also remembers the most recently expired locks, for {@link LateAcknowledgements}.
+ * Tracks the members that hold record locks in one share partition, and keeps each member's {@link
+ * Workload} up to date. A lock is <em>inherited</em> if an earlier leader delivered its record.
+ * This class also remembers the most recently expired locks, for {@link LateAcknowledgements}.
  */
 final class Holders {
 
@@ -27,7 +28,10 @@ final class Holders {
         /** The member's records that an earlier leader delivered. */
         private Ranges inherited = Ranges.EMPTY;
 
-        /** The member's records that it can acknowledge only after a {@link Repetition}. */
+        /**
+         * The member's records that must be sent to it again ({@link Repetition}) before it can
+         * acknowledge them.
+         */
         private Ranges toRepeat = Ranges.EMPTY;
 
         Holder(Workload workload) {
@@ -213,7 +217,10 @@ final class Holders {
         return found;
     }
 
-    /** Each expired lock can be acknowledged once. */
+    /**
+     * Forgets the expired locks that an acknowledgement has covered, so that each can be
+     * acknowledged only once.
+     */
     void forgetExpired(String memberId, Range acknowledged) {
         for (int left = expired.size(); left > 0; left--) {
             Range lock = expired.removeFirst();

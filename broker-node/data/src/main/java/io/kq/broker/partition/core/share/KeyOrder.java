@@ -9,10 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces key order: only the first unfinished record of each key may be delivered. The other
- * available records are parked in pages as blocked, until their predecessors are finished.
+ * available records are <em>parked</em> as blocked, which moves them to {@link ParkedPages} until
+ * their predecessors are finished.
  *
- * <p>Keys are not stored. A new leader previews its unfinished records to rebuild the {@link
- * KeyChains}, and each record stays blocked until its key is known.
+ * <p>Keys are not stored. A new leader reads them from the log (a {@link Preview}) to rebuild the
+ * {@link KeyChains}, and each record stays blocked until its key is known.
  */
 final class KeyOrder {
     private static final int FREED_BYTES = 24;
@@ -127,7 +128,10 @@ final class KeyOrder {
         return ranges.with(found);
     }
 
-    /** Whether records wait for room in the ranges. */
+    /**
+     * Whether some records are no longer blocked, but are still parked because the ranges had no
+     * room.
+     */
     boolean hasFreed() {
         return !freed.isEmpty();
     }

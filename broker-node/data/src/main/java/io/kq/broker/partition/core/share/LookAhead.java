@@ -10,10 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits previewed records to a queue that has delays or key order. It buffers the decoded entries,
- * and moves them below the queue's end offset as the limits allow. Fetches acquire only admitted
- * records, so they decode nothing, and scheduled records are counted even if the group has no
- * members.
+ * Adds records to a share partition that has delays or key order, whose keys and delivery times
+ * must be known before delivery. It buffers those fields as decoded from the log (a {@link
+ * Preview}), and <em>admits</em> the records, which advances the end offset past them, as the
+ * limits allow. Fetches acquire only admitted records, so they decode nothing, and scheduled
+ * records are counted even if the group has no members.
  */
 final class LookAhead {
     /**
@@ -57,7 +58,9 @@ final class LookAhead {
         this.keys = keys;
     }
 
-    /** Whether a limit keeps it from reading on. */
+    /**
+     * Whether a limit on records or memory keeps it from reading more of the log.
+     */
     boolean isFull() {
         return hasBufferedEntries() || keysFull;
     }
@@ -85,7 +88,9 @@ final class LookAhead {
                 offset, (int) Math.max(ENTRIES_MIN, Math.min(ENTRIES_MAX, fitting)));
     }
 
-    /** The arrays of the key chains grow in steps, and there must be room for the next step. */
+    /**
+     * Whether the heap has room for the key chains' arrays to grow by their next step.
+     */
     private boolean mayGrow(long roomBytes) {
         return keys == null || keys.size() < ORDERED_MIN || keys.heapBytes() / 8 < roomBytes;
     }

@@ -1,9 +1,9 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * Adapts how many records a member gets per fetch, its window, to its measured speed: one at first,
- * and then about a second's work. More would wait in its buffer, locked, while other members are
- * idle. Guarded by its {@link Workload}.
+ * Adapts how many records a member gets per fetch, its window, to its measured speed. The window is
+ * one record at first, and then about a second's work. More records would wait in its buffer,
+ * locked, while other members are idle. Guarded by its {@link Workload}.
  */
 final class Pace {
 
@@ -19,12 +19,15 @@ final class Pace {
     /** If there are other members, a fetch is at most the member's recent work divided by this. */
     private static final int RECENT_PARTS = 8;
 
-    /** A member that may run jobs in parallel gets its recent work multiplied by this instead. */
+    /**
+     * For a member that may run jobs in parallel, a fetch is instead at most its recent work
+     * multiplied by this.
+     */
     private static final int PARALLEL_GROWTH = 2;
 
     /**
-     * A fetch may always be the member's share of the backlog divided by this: the rest keeps the
-     * others busy meanwhile.
+     * A fetch may always be as large as the member's share of the backlog divided by this, because
+     * the remaining backlog keeps the other members busy.
      */
     private static final int BACKLOG_PARTS = 16;
 
@@ -34,7 +37,10 @@ final class Pace {
     private long window = 1;
     private long shortestMillis = Long.MAX_VALUE;
 
-    /** Whether more records were seen to take proportionally longer. */
+    /**
+     * Whether the member processes records one at a time, judging by more records having taken
+     * proportionally longer.
+     */
     private boolean serial;
 
     /** Whether its last records took a millisecond or more each. */
@@ -51,9 +57,9 @@ final class Pace {
     }
 
     /**
-     * A further limit for a member that shares the partition with others. Any job may be long, and
-     * the records fetched with it wait for it. So a fetch gets several records only if that saves
-     * many round trips.
+     * The most records for one fetch of a member that shares the partition with others. Any record
+     * may take long to process, and would delay the records that were fetched with it. So a fetch
+     * gets several records only if that saves many round trips.
      *
      * @param backlog the member's share of the records that are ready
      */

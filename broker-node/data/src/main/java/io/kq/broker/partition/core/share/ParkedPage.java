@@ -9,14 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A few ranges that wait for their due times, in the same compact form in the heap and in the
- * store.
+ * A page of parked records: up to 64 offset ranges that cannot be delivered yet, and are kept
+ * outside the share partition's snapshot. It has the same compact form in the heap and in the state
+ * topic.
  *
- * <p>The bytes are unsigned varints: the retry round and the earliest due time, and then for each
- * range, in ascending order, its distance from the previous one, its length, its due time after the
- * earliest, and twice its delivery count. If that last number is odd, its two loss counts follow. A
- * page has either backoffs, or scheduled records, whose delivery count is 0, or records that wait
- * for their keys and are {@link #NEVER} due.
+ * <p>The bytes are unsigned varints: the retry round (how often all backoffs had been ended) and
+ * the earliest due time, and then for each range, in ascending order, its distance from the
+ * previous one, its length, its due time after the earliest, and twice its delivery count. If that
+ * last number is odd, the two counts of its {@link Losses} follow. A page has either backoffs, or
+ * scheduled records, whose delivery count is 0, or records that wait for their keys and are {@link
+ * #NEVER} due.
  */
 public final class ParkedPage {
 
@@ -114,7 +116,9 @@ public final class ParkedPage {
                         + " records. Reset the group's offsets.");
     }
 
-    /** Without the records from this offset on; null if none remains. */
+    /**
+     * Returns this page without the records from {@code offset} on, or null if none remain.
+     */
     public @Nullable ParkedPage truncatedTo(long offset) {
         List<Range> rest =
                 ranges().stream()
@@ -124,7 +128,8 @@ public final class ParkedPage {
         return rest.isEmpty() ? null : new ParkedPage(id, round, rest);
     }
 
-    // A chain of comparators is slower in a JVM that has yet to compile it.
+    // Orders pages by retry round, earliest due time and id. It is written out because a chain of
+    // comparators is slower until the JVM has compiled it.
     int compareDue(ParkedPage other) {
         if (round != other.round) {
             return Long.compare(round, other.round);

@@ -16,10 +16,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parked records of a queue: those in backoff, scheduled, or blocked. They are kept in {@link
- * ParkedPage}s outside the snapshot, and do not count towards the limit on unfinished records.
- * Records in backoff and scheduled records are added to one open page until it is full, so a step
- * changes few pages however many there are.
+ * The parked records of a share partition: those that are in backoff, wait for their delivery time
+ * (scheduled), or wait for an earlier record with their key or for an unreadable part of the log
+ * (blocked). They are kept in {@link ParkedPage}s outside the snapshot, and do not count towards
+ * the limit on unfinished records. Records in backoff and scheduled records are added to one open
+ * page until it is full, so a step changes few pages however many there are.
  */
 final class ParkedPages {
 
@@ -38,7 +39,9 @@ final class ParkedPages {
         private int openId;
     }
 
-    /** By id. Ids are reused, which bounds the keys in the store. */
+    /**
+     * The pages by id. Ids are reused, which limits the number of keys in the state topic.
+     */
     private final List<@Nullable ParkedPage> pages = new ArrayList<>();
 
     private final BitSet usedIds = new BitSet();
@@ -46,7 +49,10 @@ final class ParkedPages {
     private final PageGroup scheduled = new PageGroup();
     private final NavigableSet<ParkedPage> byOffset = new TreeSet<>(ParkedPage::compareOffset);
 
-    /** By start offset. These pages do not overlap, so that one record is quickly found. */
+    /**
+     * The pages of blocked records, by start offset. They do not overlap, so that one record is
+     * quickly found.
+     */
     private final NavigableMap<Long, ParkedPage> blocked = new TreeMap<>();
 
     /** For each changed page, the queue's revision that has the change. */
@@ -157,7 +163,7 @@ final class ParkedPages {
             range.addPartTo(rest, end, Long.MAX_VALUE);
         }
         if (rest.size() > ParkedPage.RANGES_MAX) {
-            // A range was cut in two.
+            // Removing the middle of a range has split it in two, so the page must be split too.
             int half = rest.size() / 2;
             replace(page.id(), page.round(), rest.subList(0, half), revision);
             replace(
@@ -201,7 +207,10 @@ final class ParkedPages {
         }
     }
 
-    /** Only the last page grows at its end, so the others are split evenly. */
+    /**
+     * Stores blocked ranges in new pages. New records are added at the end of the last page, so
+     * that is filled up. Other pages are split evenly, to leave room for insertions.
+     */
     private void addBlockedPages(List<Range> ranges, boolean last, long revision) {
         List<Range> merged = new ArrayList<>();
         ranges.sort(Comparator.comparingLong(Range::start));
@@ -233,7 +242,9 @@ final class ParkedPages {
         return floor != null && offset < floor.getValue().endOffset();
     }
 
-    /** {@link Long#MAX_VALUE} if there are none. */
+    /**
+     * The lowest blocked offset, or {@link Long#MAX_VALUE} if no record is blocked.
+     */
     long firstBlockedOffset() {
         return blocked.isEmpty() ? Long.MAX_VALUE : blocked.firstKey();
     }
@@ -254,8 +265,8 @@ final class ParkedPages {
     }
 
     /**
-     * The ranges of two pages of scheduled records: that of the lowest offset, and that of the
-     * latest time.
+     * The ranges of two pages of scheduled records: the page with the lowest offset, and the page
+     * with the latest due time.
      */
     Stream<Range> outerScheduled() {
         return Stream.of(
@@ -278,7 +289,9 @@ final class ParkedPages {
         round++;
     }
 
-    /** {@link Long#MAX_VALUE} if there are none. */
+    /**
+     * The lowest parked offset, or {@link Long#MAX_VALUE} if no record is parked.
+     */
     long firstDueMillis() {
         return Math.min(firstDueMillis(backoffs), firstDueMillis(scheduled));
     }
@@ -305,7 +318,9 @@ final class ParkedPages {
         return count;
     }
 
-    /** The lowest offset in backoff; {@link Long#MAX_VALUE}: none. */
+    /**
+     * The lowest offset in backoff, or {@link Long#MAX_VALUE} if there is none.
+     */
     long firstBackoffOffset() {
         return backoffs.byDue.stream()
                 .mapToLong(ParkedPage::startOffset)
@@ -330,7 +345,10 @@ final class ParkedPages {
         return count;
     }
 
-    /** {@link Long#MAX_VALUE} if there are none. */
+    /**
+     * The earliest due time of a backoff or scheduled record, or {@link Long#MAX_VALUE} if there is
+     * none.
+     */
     long startOffset() {
         return byOffset.isEmpty() ? Long.MAX_VALUE : byOffset.first().startOffset();
     }

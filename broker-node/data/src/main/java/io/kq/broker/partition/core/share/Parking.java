@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Moves records between a queue's ranges and its parked pages. Each method changes the pages in
+ * Moves records between a share partition's ranges and its {@link ParkedPages}, which keep the
+ * records that cannot be delivered yet outside the snapshot. Each method changes the pages in
  * place, and returns the new ranges.
+ *
+ * @param revision the revision of the share partition's state that will include the changes
  */
 record Parking(ParkedPages pages, long revision) {
 
@@ -96,7 +99,8 @@ record Parking(ParkedPages pages, long revision) {
         if (start == Long.MAX_VALUE || !pages.isChangeable()) {
             return ranges;
         }
-        // Later records do not count, or a steady backlog would keep these parked.
+        // Available records at later offsets do not count towards the limit, or a steady backlog
+        // would keep these parked forever.
         long count = Math.min(room, READY_RECORDS - availableBefore(ranges, start));
         long end = span == null ? start + count : Math.min(start + count, span.start());
         return count > 0 ? ranges.with(pages.unblock(start, end, revision)) : ranges;

@@ -22,10 +22,15 @@ public record Preview(long start, long end, List<Entry> entries) {
     public record Entry(
             long offset, long timestampMillis, long deliverAtMillis, @Nullable RecordKey key) {
 
-        /** Nothing is known of the record. */
+        /**
+         * The delivery time of a record whose batch cannot be decoded.
+         */
         public static final long UNDECODABLE = -2;
 
-        /** A malformed time counts, because a group turns that job into a dead letter. */
+        /**
+         * Whether the record has a delivery time header. A malformed one counts, because a group
+         * must still process that record to turn it into a dead letter.
+         */
         public boolean isScheduled() {
             return deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED;
         }

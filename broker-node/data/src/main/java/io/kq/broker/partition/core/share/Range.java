@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Unfinished records {@code [start, end)} that are in the same state.
  *
- * @param firstFetchCount the size of the fetch that first delivered them, from which the size of
- *     isolated redeliveries is derived; 0 in a snapshot
+ * @param firstFetchCount the size of the fetch that first delivered them, which is divided to size
+ *     the smaller fetches that redeliver them after failures; 0 in a snapshot
  * @param holder the member that has acquired them; else empty
  * @param deadlineMillis the end of the lock or the backoff; else 0
  */
@@ -97,8 +97,8 @@ public record Range(
     }
 
     /**
-     * Whether the records have been available, and undelivered, since the {@link LookAhead}
-     * admitted them.
+     * Whether the records have been available, and never delivered, since the {@link LookAhead}
+     * decoded them and added them to the queue.
      */
     boolean isFresh() {
         return state == State.AVAILABLE && deliveryCount == 0 && firstFetchCount == 0;
@@ -148,7 +148,10 @@ public record Range(
                 start, end, state, deliveryCount, firstFetchCount, holder, deadlineMillis, changed);
     }
 
-    /** The delivery count without the lost deliveries. */
+    /**
+     * The delivery count without the deliveries that {@link Losses} counts, which ended without an
+     * acknowledgement.
+     */
     int attempts() {
         return deliveryCount - losses.count();
     }

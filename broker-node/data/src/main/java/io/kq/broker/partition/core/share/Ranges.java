@@ -9,8 +9,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable list of a queue's unfinished records that are not parked, with counts derived from
- * it. The ranges ascend and do not overlap.
+ * An immutable list of a share partition's unfinished records, with counts derived from it. It
+ * omits those in {@link ParkedPages}. A record is <em>lost</em> if its delivery ends without an
+ * acknowledgement. The ranges ascend and do not overlap.
  *
  * @param scheduled how many of the waiting records were never delivered
  * @param firstAvailable the first available offset that was never lost, or -1
@@ -94,7 +95,9 @@ record Ranges(
         return unfinished - acquired - waiting - archiving;
     }
 
-    /** With further ranges, in any order. */
+    /**
+     * Returns these ranges together with {@code more}, which may be in any order.
+     */
     Ranges with(List<Range> more) {
         if (more.isEmpty()) {
             return this;
@@ -105,7 +108,9 @@ record Ranges(
         return of(all);
     }
 
-    /** Its records at the offsets that {@code others} does not have. */
+    /**
+     * Returns the parts of these ranges whose offsets are not in {@code others}.
+     */
     List<Range> without(Ranges others) {
         List<Range> rest = new ArrayList<>();
         int index = 0;
@@ -137,7 +142,10 @@ record Ranges(
         return found;
     }
 
-    /** The first record that is not scheduled; {@link Long#MAX_VALUE}: none. */
+    /**
+     * The first offset that does not wait for its delivery time, or {@link Long#MAX_VALUE} if there
+     * is none.
+     */
     long firstUnscheduled() {
         return list.stream()
                 .filter(range -> !range.isScheduled())
@@ -146,7 +154,9 @@ record Ranges(
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** The first available record that was never delivered; -1: none. */
+    /**
+     * The first available offset that was never delivered, or -1 if there is none.
+     */
     long firstUndelivered() {
         return list.stream()
                 .filter(

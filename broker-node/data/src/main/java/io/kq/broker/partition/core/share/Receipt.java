@@ -3,8 +3,9 @@ package io.kq.broker.partition.core.share;
 /**
  * Encodes a number that identifies one delivery of a record, and that the client returns with its
  * acknowledgement. A client without a session epoch needs it: otherwise a late acknowledgement
- * would apply to the member's next delivery of the same record. It combines the owner's id with the
- * delivery count, because a new leader can repeat a count.
+ * would apply to the member's next delivery of the same record. It combines the id of the share
+ * partition's owner (the leader that has claimed its state) with the delivery count, because a new
+ * leader can repeat a count.
  */
 public final class Receipt {
 
@@ -15,7 +16,9 @@ public final class Receipt {
 
     private Receipt() {}
 
-    /** Differs between the successive owners of a share partition. */
+    /**
+     * Derives an id that differs between the successive owners of a share partition.
+     */
     public static int ownerId(StateOwner owner) {
         return Long.hashCode(owner.stateEpoch() * 1_000_003 + owner.generation())
                 & Integer.MAX_VALUE;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * consumer acknowledges them only to the broker that it believes to have sent them, and only while
  * that one leads. No other member gets the record meanwhile, so the jobs of its key cannot overlap.
  *
- * <p>The earlier delivery counts as a loss without a strike, and so not towards the delivery limit.
+ * <p>The earlier delivery counts as unacknowledged through no fault of the record ({@link Losses}),
+ * and so not towards the delivery limit.
  *
  * @param locks ascending
  */
@@ -24,7 +25,8 @@ record Repetition(AcquireRequest request, List<Range> locks) {
         if (wanted.isEmpty() || request.workload().reservation().isPaused()) {
             return null;
         }
-        // A final trial needs a member that holds nothing, so that lock must expire.
+        // A record on its final trial (see Losses) may go only to a member that holds nothing, so
+        // it is not repeated and its lock must expire.
         Suspicion highest = request.first() ? Suspicion.ON_TRIAL : Suspicion.SUSPECT;
         List<Range> locks =
                 wanted.stream()

@@ -1,8 +1,9 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * Pauses all brokers' deliveries to a member, so that a record on its final trial is the only one
- * that the member holds, and a crash can be blamed on it. Thread-safe; never blocks.
+ * Pauses all brokers' deliveries to a member for a record's <em>final trial</em>. A record that has
+ * repeatedly gone unacknowledged is then the only one that the member holds, so that a crash can be
+ * blamed on it. Thread-safe; never blocks.
  */
 public interface Reservation {
 

@@ -21,6 +21,10 @@ import org.jspecify.annotations.Nullable;
  * is finished. So the limit on record locks applies to the number of unfinished records, and not to
  * the distance between them.
  *
+ * <p>Records that cannot be delivered yet are <em>parked</em>: moved out of the snapshot into
+ * {@link ParkedPage}s. With delays or key order, records are first decoded in a {@link Preview}.
+ * Locks that an earlier leader granted are <em>inherited</em>.
+ *
  * <p>Not thread-safe. A step that throws finishes and releases no record. Times are epoch
  * milliseconds that never go backwards. Call {@link #advance} before each other step, and {@link
  * #arrange} after it.
@@ -39,7 +43,10 @@ public final class ShareQueue {
      */
     private static final long STALL_MILLIS = 5_000;
 
-    /** The same while members hold records. It is longer, because they may only be busy. */
+    /**
+     * The same limit while members hold records. It is longer, because the members may only be
+     * busy.
+     */
     private static final long HELD_STALL_MILLIS = 60_000;
 
     private final RandomSource random;
@@ -68,8 +75,8 @@ public final class ShareQueue {
     private boolean chosenDelays;
 
     /**
-     * Set by a response that began with retries and had no new record. Retries have the lowest
-     * offsets, so they would fill every small fetch.
+     * Whether the next fetch reads new records before retries. It is set after a response that had
+     * only retries, which have the lowest offsets and would otherwise fill every small fetch.
      */
     private boolean newRecordsFirst;
 
@@ -114,7 +121,7 @@ public final class ShareQueue {
      * Parks waiting records, unparks due ones, and admits previewed ones. Call it after each other
      * step.
      *
-     * @param room as for {@link #nextFetchOffset}
+     * @param room how many more unfinished records the node has memory for
      * @param spareBytes how much more heap the pages and the look-ahead may take
      * @return whether any record moved
      */
@@ -256,7 +263,9 @@ public final class ShareQueue {
                 offset -> offset >= logStart && !records.unreadable().contains(offset));
     }
 
-    /** The first record that can have its first delivery now; -1: none. */
+    /**
+     * The first offset that can have its first delivery now, or -1 if there is none.
+     */
     private long firstNewOffset(ShareRules rules, long room) {
         long admitted = records.deliverable(rules).firstUndelivered();
         if (admitted >= 0 || rules.deferral().looksAhead()) {
@@ -286,7 +295,10 @@ public final class ShareQueue {
                 nowMillis);
     }
 
-    /** As {@link Dispatcher#isStale}. */
+    /**
+     * Whether a fetch has waited so long that its member may have started work from another broker.
+     * New records should then go to an idle member.
+     */
     public boolean isStale(ShareRules rules, long waitedMillis) {
         return dispatcher.isStale(rules, waitedMillis);
     }
@@ -473,14 +485,17 @@ public final class ShareQueue {
     }
 
     /**
-     * The member's next fetches get the records of its inherited locks again, as a {@link
-     * Repetition}.
+     * Makes the member's next fetches deliver the records of its inherited locks to it again, so
+     * that it can acknowledge them here.
      */
     public void repeatInherited(String memberId) {
         holders.repeatInherited(memberId);
     }
 
-    /** Schedules a {@link Repetition} of the records at these offsets that the member holds. */
+    /**
+     * Makes the member's next fetches deliver again the records that it holds at these offsets, so
+     * that it can acknowledge them.
+     */
     public void repeat(String memberId, OffsetRanges offsets) {
         List<Range> held = new ArrayList<>();
         for (Range range : records.ranges().list()) {
@@ -494,7 +509,9 @@ public final class ShareQueue {
         holders.repeat(memberId, Ranges.of(held));
     }
 
-    /** How many records are held since an earlier leader. */
+    /**
+     * How many records are locked under inherited locks.
+     */
     public long inheritedCount() {
         return holders.inherited().keySet().stream()
                 .flatMap(member -> holders.inheritedBy(member).stream())
@@ -611,7 +628,8 @@ public final class ShareQueue {
             return nowMillis;
         }
         long candidateDeadline = dispatcher.nextDeadlineMillis(nowMillis);
-        // Pages that are due already wait for room, which only another step makes.
+        // Pages that are already due are waiting for room. Only another step makes room, so they
+        // need no timer.
         long due =
                 records.parked().firstDueMillis() > nowMillis
                         ? records.parked().firstDueMillis()

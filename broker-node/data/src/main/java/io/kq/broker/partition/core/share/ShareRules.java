@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param unfinishedMax the number of unfinished records at which a fetch starts no new batch
  * @param deadLetters whether the group has a dead-letter topic
  * @param fairness null if fair delivery is off, and records are delivered and counted as in Kafka
- * @param parks whether waiting records move to {@link ParkedPage}s
+ * @param parks whether waiting records move out of the snapshot, into {@link ParkedPage}s
  */
 public record ShareRules(
         int lockMillis,
@@ -25,7 +25,10 @@ public record ShareRules(
     /** With a lower limit, Kafka does not throttle redeliveries. */
     private static final int THROTTLED_LIMIT_MIN = 3;
 
-    /** After one loss, the records of a fetch are redelivered in this many smaller fetches. */
+    /**
+     * After one delivery that ended without an acknowledgement, the records of a fetch are
+     * redelivered in this many smaller fetches.
+     */
     private static final int SUSPECT_PARTS = 16;
 
     boolean isFair() {
@@ -56,8 +59,9 @@ public record ShareRules(
     }
 
     /**
-     * The size halves with each delivery and is 1 for the last, so that one record that crashes its
-     * consumer does not take its neighbours to the delivery limit.
+     * The fetch size for a throttled redelivery. It halves with each delivery and is 1 for the
+     * last, so that one record that crashes its consumer does not take its neighbours to the
+     * delivery limit.
      */
     private long throttledCount(int deliveryCount, int firstFetchCount) {
         int halvings = Math.min(Integer.SIZE - 1, deliveryCount - throttledFrom() + 1);

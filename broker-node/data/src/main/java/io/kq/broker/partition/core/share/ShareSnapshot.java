@@ -15,7 +15,8 @@ import java.util.Map;
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
  * @param holders the principals of the acquired ranges' members, by member id; empty: not known
- * @param skipped the records that the group passed over at its start, in a topic with jobs
+ * @param skipped the records that the group passed over at its start, if the topic has scheduled
+ *     records
  */
 public record ShareSnapshot(
         long endOffset,
@@ -31,8 +32,8 @@ public record ShareSnapshot(
     /**
      * The records before the offset that {@code share.auto.offset.reset} chose.
      *
-     * @param exceptJobs whether the group still delivers the scheduled jobs among them. Otherwise
-     *     it has not claimed those jobs.
+     * @param exceptJobs whether the group still delivers the scheduled records (jobs) among them.
+     *     Otherwise retention keeps those for another group.
      */
     public record Skipped(long endOffset, boolean exceptJobs) {
         public static final Skipped NONE = new Skipped(0, false);
@@ -49,7 +50,9 @@ public record ShareSnapshot(
         ranges = List.copyOf(ranges);
     }
 
-    /** Without pages. */
+    /**
+     * Creates a snapshot without parked records.
+     */
     public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
         this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Map.of(), Skipped.NONE);
     }
@@ -77,7 +80,9 @@ public record ShareSnapshot(
                 offset, leaderEpoch, List.of(), ShareTotals.ZERO, 0, 0, false, Map.of(), skipped);
     }
 
-    /** The snapshot says nothing about the records from this offset on. */
+    /**
+     * The end of the offsets that the snapshot describes, including skipped ones.
+     */
     public long coveredEnd() {
         return Math.max(endOffset, skipped.endOffset());
     }

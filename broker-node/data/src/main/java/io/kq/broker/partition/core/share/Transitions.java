@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the state transitions of records during one step of a {@link ShareQueue}. Each method
- * returns the records' next state, or null if they are finished. The holders and totals change only
- * in {@link #commit}, so a step that throws has no effect on them.
+ * returns the records' next state, or null if they are finished. The members' lock counts and the
+ * totals change only in {@link #commit}, so a step that throws has no effect on them.
  */
 final class Transitions {
 
@@ -20,7 +20,10 @@ final class Transitions {
     private final Holders holders;
     private final long nowMillis;
 
-    /** The same for the whole step, so that neighbours stay one range. */
+    /**
+     * The backoff jitter. It is the same for the whole step, so that adjacent records keep one
+     * deadline and stay one range.
+     */
     private final int jitterPercent;
 
     private final List<Range> acknowledged = new ArrayList<>();
@@ -75,7 +78,10 @@ final class Transitions {
         return range.lockedUntil(nowMillis + rules.lockMillis());
     }
 
-    /** The delivery has ended without an acknowledgement. */
+    /**
+     * Ends a delivery that got no acknowledgement. With fair delivery, it counts towards the
+     * delivery limit only if it is a strike, which means that the record was delivered alone.
+     */
     @Nullable Range lost(Range held, Backoff backoff) {
         lost.add(held);
         Fairness fairness = rules.fairness();

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Unfinished {
 
-    /** One unreadable part of the backlog adds at most sixteen pages. */
+    /**
+     * The most offsets that one failed read sets aside as unreadable, so that it adds at most
+     * sixteen pages.
+     */
     private static final long SKIPPED_MAX = 16L * ParkedPage.RANGES_MAX * ShareQueue.UNFINISHED_MAX;
 
     private final Unreadable unreadable = new Unreadable();
@@ -46,7 +49,10 @@ final class Unfinished {
 
     private FinishedAhead finished = FinishedAhead.NONE;
 
-    /** When {@link #endOffset} last rose, unless by retention; 0: not under this owner. */
+    /**
+     * When {@link #endOffset} last advanced, other than through retention; 0 if it has not since
+     * the state was loaded.
+     */
     private long advancedMillis;
 
     /** Grows with each change that should be stored. */
@@ -97,8 +103,8 @@ final class Unfinished {
     }
 
     /**
-     * Locks are stored with key order. Otherwise the next leader could deliver a key that a member
-     * is still working on.
+     * Whether locks are stored, which they are with key order. Otherwise the next leader could
+     * deliver a key that a member is still working on.
      */
     boolean storesLocks() {
         return keys != null;
@@ -159,7 +165,10 @@ final class Unfinished {
         }
     }
 
-    /** As {@link ShareQueue#arrange}. */
+    /**
+     * Parks waiting records, unparks due ones and admits decoded ones, for {@link
+     * ShareQueue#arrange}. Returns whether any record moved.
+     */
     boolean arrange(ShareRules rules, long room, long spareBytes, long nowMillis) {
         long revisionBefore = revision;
         long endBefore = endOffset;
@@ -181,7 +190,10 @@ final class Unfinished {
         return revision > revisionBefore || endOffset > endBefore;
     }
 
-    /** Returns whether it has parked any record. */
+    /**
+     * Parks the available records that key order or an unreadable part of the log blocks, and
+     * returns whether there were any.
+     */
     private boolean block() {
         long before = revision;
         if (keys != null) {
@@ -195,7 +207,10 @@ final class Unfinished {
         return unreadable;
     }
 
-    /** A fetch has failed to read at the span's start. */
+    /**
+     * Records that a fetch has failed to read at the span's start, so that later fetches skip the
+     * span.
+     */
     void onUnreadable(Unreadable.Span span, long nowMillis) {
         // A look-ahead cannot skip records whose keys and delivery times it does not know.
         if (span.start() == endOffset && lookAhead == null) {
@@ -229,8 +244,9 @@ final class Unfinished {
     }
 
     /**
-     * Makes the records before an offset wait for their dead letters, unless they are held. Parked
-     * ones take at most half of the locks at a time.
+     * Marks the records before an offset to become dead letters, unless a member holds them. Parked
+     * records are unparked for this in steps, so that they take at most half of the limit on
+     * unfinished records.
      */
     void expire(long offset, ShareRules rules, long room) {
         if (startOffset() >= offset) {
@@ -278,7 +294,8 @@ final class Unfinished {
     }
 
     private long unparkRoom(ShareRules rules, long recordsMax) {
-        // Records that found no room in the pages must not keep the pages from emptying.
+        // Waiting records that found no room in the pages do not count towards the limit, or they
+        // could keep the pages from ever emptying.
         long limitRoom = rules.unfinishedMax() - ranges.unfinished() + ranges.waiting();
         long heapRoom =
                 hardRoom(

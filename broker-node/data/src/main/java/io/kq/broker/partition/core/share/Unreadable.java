@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of the log that cannot be read now. Their available records are parked as blocked, so
- * that they use no lock and keep their place among the records of their keys. The parts are not
- * stored: a new leader tries those records again.
+ * The parts of the log that cannot be read now. Their available records are moved to {@link
+ * ParkedPages} as blocked, so that they use no lock and keep their place among the records of their
+ * keys. The parts are not stored: a new leader tries those records again.
  */
 public final class Unreadable {
 

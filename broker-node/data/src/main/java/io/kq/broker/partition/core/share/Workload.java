@@ -6,7 +6,9 @@ import java.util.List;
 
 /**
  * Tracks how many records one member holds in all partitions of a node, and how fast it works. The
- * queues of those partitions share the instance, so it is thread-safe.
+ * queues of those partitions share the instance, so it is thread-safe. A <em>suspect</em> record
+ * has had one delivery end without an acknowledgement, and a record <em>on trial</em> has had
+ * several.
  */
 public final class Workload {
 
@@ -22,7 +24,7 @@ public final class Workload {
     private long isolatedFetches;
     private volatile String principal = "";
 
-    // The measurement in progress.
+    // The start of the current measurement of the member's speed.
     private long sinceMillis;
     private long acknowledged;
 
@@ -121,7 +123,10 @@ public final class Workload {
         pace.restart();
     }
 
-    /** The lock has ended for a reason that says nothing about the member. */
+    /**
+     * Removes a lock that has ended through no fault of the member, such as for a record that was
+     * never sent.
+     */
     synchronized void onWithdrawn(Range range) {
         count(range, -range.count());
     }
