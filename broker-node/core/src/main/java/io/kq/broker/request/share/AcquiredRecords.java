@@ -33,7 +33,8 @@ public record AcquiredRecords(
         List<AcquiredRange> left) {
 
     /**
-     * The size of the fields around a record in a message, of which the topic name is the longest.
+     * The size of the fields around a record in a gRPC message, of which the topic name is the
+     * longest.
      */
     private static final int RECORD_OVERHEAD_BYTES = 320;
 

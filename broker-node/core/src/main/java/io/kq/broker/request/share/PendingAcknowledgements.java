@@ -14,7 +14,8 @@ import java.util.Map;
  * Counts the records that this node has sent to one member, and that the member has not yet tried
  * to acknowledge. If a share partition is reloaded on the same node, the member can still
  * acknowledge those records, so they must not be redelivered to it: the acknowledgement would
- * unblock the key while the second copy still waits in the member's buffer. Thread-safe.
+ * unblock the key while the second copy still waits in the member's buffer. An <em>owner</em> is
+ * one load of a share partition by its leader. Thread-safe.
  */
 final class PendingAcknowledgements {
 
@@ -41,7 +42,10 @@ final class PendingAcknowledgements {
 
     private final Map<TopicIdPartition, Counts> byPartition = new HashMap<>();
 
-    /** The owners to which the member has not acknowledged anything yet. */
+    /**
+     * The inherited locks of the partitions in which the member has not yet acknowledged anything
+     * to the current owner.
+     */
     private final Map<TopicIdPartition, InheritedLocks> unconfirmed = new HashMap<>();
 
     /**

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/** Combines reads of a group's positions. */
+/**
+ * Combines reads of a share group's positions, which list the finished offsets of each partition.
+ */
 final class PositionReads {
     private PositionReads() {}
 

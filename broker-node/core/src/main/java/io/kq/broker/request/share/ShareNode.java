@@ -19,7 +19,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface ShareNode {
 
-    /** Runs {@link StatePartition#apply}. The node must lead this partition of the state topic. */
+    /**
+     * Applies commands to the stored share state, with {@link StatePartition#apply}. The node must
+     * lead this partition of the state topic.
+     */
     CompletableFuture<List<StateCommand.Result>> apply(
             int statePartition, List<StateCommand> commands);
 
@@ -40,17 +43,26 @@ public interface ShareNode {
      */
     CompletableFuture<Void> appendDeadLetters(TopicPartition partition, ByteBuffer batch);
 
-    /** As {@link #describe}, and then makes the waiting records due. */
+    /**
+     * Returns the backlogs as {@link #describe} does, and then ends all backoffs in those
+     * partitions.
+     */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> endBackoffs(
             String groupId, Map<TopicIdPartition, ShareStart> starts);
 
     /**
-     * Drops the inherited locks of records that were never sent. The node must lead their
-     * partition.
+     * Drops the locks that a previous leader stored for records that it never sent. The node must
+     * lead their partition.
      */
     CompletableFuture<Void> returnUnsent(UnsentRecords unsent);
 
-    /** {@link MemberReservation#reserveFor}; {@code principal} is that of the member's session. */
+    /**
+     * Pauses this node's deliveries to a member, so that broker {@code brokerId} can deliver a
+     * record to it in isolation ({@link MemberReservation}).
+     *
+     * @param principal the principal of the member's session
+     * @return whether the member is paused and holds no records on this node
+     */
     CompletableFuture<Boolean> reserve(
             String groupId, String memberId, String principal, int brokerId);
 }

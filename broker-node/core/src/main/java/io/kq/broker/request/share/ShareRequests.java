@@ -60,7 +60,10 @@ public final class ShareRequests implements AutoCloseable {
 
     private static final Duration CLEAN_UP_INTERVAL = Duration.ofSeconds(30);
 
-    /** A sweep costs each group's coordinator one Raft entry. */
+    /**
+     * The interval of the {@link StateSweep}, which deletes obsolete stored state. Each run costs
+     * every group's coordinator one Raft entry.
+     */
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(2);
 
     private static final int MEMBER_ID_CHARS_MAX = 512;
@@ -202,7 +205,8 @@ public final class ShareRequests implements AutoCloseable {
         if (!host.group(key.groupId()).config().orderedByKey()) {
             throw ShareQueue.notHeld(ranges.get(0).firstOffset());
         }
-        // The stored state may have the member's locks.
+        // With key order, locks are stored. Load the share partition, because its state may have
+        // this member's locks.
         return host.starts()
                 .find(key.groupId(), Set.of(key.partition()))
                 .thenCompose(
@@ -298,7 +302,10 @@ public final class ShareRequests implements AutoCloseable {
                                         "Topic '" + topic + "' does not exist."));
     }
 
-    /** {@link QueueHolds#record(String)}. The caller authorizes the request. */
+    /**
+     * Records in the group's topics that it has delayed jobs, so that retention keeps them even if
+     * the group's delay config is removed. The caller authorizes the request.
+     */
     public CompletableFuture<Void> recordHolds(String groupId) {
         return local.holds().record(groupId);
     }
@@ -412,17 +419,26 @@ public final class ShareRequests implements AutoCloseable {
         return local.observed().complete(local.partitions().reports());
     }
 
-    /** The status of all holds on retention in the partitions that this node leads. */
+    /**
+     * The claims that currently keep records from retention or compaction in the partitions that
+     * this node leads.
+     */
     public List<HoldStatus> holds() {
         return host.partitions().holds().status();
     }
 
-    /** {@link QueueHolds#fullPartitions} */
+    /**
+     * The partitions that reject writes because unfinished jobs fill {@code retention.bytes}, each
+     * with the hold on those jobs.
+     */
     public Map<TopicPartition, Hold> fullPartitions() {
         return local.holds().fullPartitions();
     }
 
-    /** {@link ShareRouter#oldestStateCall} */
+    /**
+     * The longest that calls to a partition of the state topic have gone without success; empty if
+     * none is pending.
+     */
     public Optional<WorkAge> oldestStateCall() {
         return local.router().oldestStateCall();
     }

@@ -45,9 +45,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Routes state commands, dead letters and queries to the leader of their partition, which may be
- * this node. It creates the state topic and dead-letter topics on first use. Except for {@link
- * #returnUnsent}, each call makes one attempt, and the caller retries. Thread-safe.
+ * Routes calls to the leader of their partition, which may be this node: commands on the stored
+ * state of share partitions, appends of dead letters, and backlog queries. It creates the state
+ * topic and dead-letter topics on first use. Except for {@link #returnUnsent}, each call makes one
+ * attempt, and the caller retries. Thread-safe.
  */
 final class ShareRouter implements ShareStates, DeadLetterTopics {
 
@@ -194,7 +195,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                             + optIn
                             + "=true.");
         }
-        // A dead letter is larger than its record.
+        // Allow the largest batch size, because a dead letter is larger than its original record.
         String bytesMax = Integer.toString(MessageLimits.BATCH_BYTES_MAX);
         Map<String, String> configs =
                 Map.of(optIn, "true", TopicConfig.MAX_MESSAGE_BYTES.key(), bytesMax);
@@ -221,8 +222,8 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     }
 
     /**
-     * Reports unsent records to their partition's new leader, and retries for a few seconds. If
-     * that fails, their locks expire.
+     * Tells a partition's new leader of records that this node locked but never sent, so that it
+     * drops the locks. Retries for a few seconds. If that fails, the locks expire.
      */
     void returnUnsent(UnsentRecords unsent) {
         if (!host.metadata().image().cluster().supports(Capability.UNSENT_RECORDS)) {
@@ -271,7 +272,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                         });
     }
 
-    /** Asks each partition's leader. Never fails as a whole. */
+    /**
+     * Asks each partition's leader for the group's backlog. A failure is reported for each affected
+     * partition, and never fails the future.
+     */
     CompletableFuture<Map<TopicIdPartition, ShareDescription>> describe(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return atLeaders(starts, (node, led) -> node.describe(groupId, led));
@@ -316,7 +320,10 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                 .thenApply(done -> found);
     }
 
-    /** As {@link ShareNode#positions}, at each partition's leader. */
+    /**
+     * Asks each partition's leader which offsets the group has finished. Partitions that cannot be
+     * read are left out.
+     */
     CompletableFuture<Map<TopicIdPartition, SharePosition>> positions(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return PositionReads.merged(

@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * progress.
  *
  * <p>The session asks the group's coordinator for the state epoch of each partition that it adds,
- * and caches the share partition. A group's offsets change only while it is empty, so that lookup
- * is how a leader learns of a reset. Thread-safe; never blocks.
+ * which grows with each offset reset, and caches the share partition. A group's offsets change only
+ * while it is empty, so that lookup is how a leader learns of a reset. Thread-safe; never blocks.
  */
 public final class ShareSession {
 
@@ -143,7 +143,9 @@ public final class ShareSession {
         return true;
     }
 
-    /** From now on, the session ends with this connection and with no other. */
+    /**
+     * Ties the session to this connection, so that only its disconnect closes the session.
+     */
     public synchronized void fetchesOn(Object current) {
         connection = current;
     }
@@ -258,7 +260,7 @@ public final class ShareSession {
             RequestContext context, List<TopicIdPartition> ids, ShareFetchLimits limits) {
         ShareFetch fetch = new ShareFetch(host, context, key.groupId(), lockDuration());
         context.require(Operation.GROUP_MEMBERSHIP, Resource.group(key.groupId()));
-        // Otherwise a consumer could escape its throttle by reconnecting.
+        // A throttled consumer gets no records, or it could escape its throttle by reconnecting.
         boolean empty = limits.recordsMax() < 1 || !context.charge(Operation.FETCH, 0).isZero();
         SharePass pass =
                 new SharePass(

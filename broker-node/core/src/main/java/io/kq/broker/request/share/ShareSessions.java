@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The share sessions of this node, at most one for each member. A member id belongs to the
- * principal of its inherited locks or else of its session, and other principals are denied.
- * Thread-safe.
+ * principal of the locks that it holds from an earlier leader, or else of its session, and other
+ * principals are denied. Thread-safe.
  */
 final class ShareSessions {
 
@@ -75,7 +75,7 @@ final class ShareSessions {
     synchronized Optional<ShareSession> find(Key key, String principal) {
         ShareSession known = sessions.get(key);
         String owner = lockOwner(key);
-        if (differ(owner.isEmpty() && known != null ? known.principal() : owner, principal)) {
+        if (isOtherPrincipal(owner.isEmpty() && known != null ? known.principal() : owner, principal)) {
             throw new RejectedException(
                             ErrorCode.PERMISSION_DENIED,
                             "Member '"
@@ -92,7 +92,7 @@ final class ShareSessions {
         return local.partitions().lockOwner(key.groupId(), key.memberId());
     }
 
-    private static boolean differ(String owner, String principal) {
+    private static boolean isOtherPrincipal(String owner, String principal) {
         return !owner.isEmpty() && !principal.isEmpty() && !owner.equals(principal);
     }
 
@@ -106,9 +106,13 @@ final class ShareSessions {
         return session;
     }
 
-    /** {@link MemberReservation#reserveFor}, but never for a member that may be closing. */
+    /**
+     * Pauses deliveries to the member at another broker's request, and returns whether it holds no
+     * records here. Returns false for a member that may be closing.
+     */
     boolean reserveFor(Key key, String principal, int brokerId) {
-        // The member's first fetch from this node may be on its way.
+        // Create the session if necessary, because the member's first fetch from this node may be
+        // on its way.
         boolean idle = findOrPut(key, principal).reservation().reserveFor(brokerId);
         // Checked last, because the member may be idle only since its session has closed.
         return idle && !closing.contains(key, host.clock().nanoTime());
@@ -134,15 +138,18 @@ final class ShareSessions {
                                 ? new MemberReservation(
                                         host.nodeId(),
                                         host.clock(),
-                                        () -> reserveElsewhere(key, principal))
+                                        () -> reserveAtOtherBrokers(key, principal))
                                 : old.reservation(),
                         this::close);
         sessions.put(key, session);
         return session;
     }
 
-    /** Asks every broker, because the member may read other topics too. */
-    private CompletableFuture<Boolean> reserveElsewhere(Key key, String principal) {
+    /**
+     * Asks all other brokers to pause deliveries to the member, and completes with whether all
+     * agreed. Every broker is asked, because the member may read other topics too.
+     */
+    private CompletableFuture<Boolean> reserveAtOtherBrokers(Key key, String principal) {
         MetadataImage image = host.metadata().image();
         CompletableFuture<Boolean> all = completedFuture(true);
         for (BrokerImage broker : image.replicaHosts()) {
@@ -170,7 +177,7 @@ final class ShareSessions {
     }
 
     private void close(ShareSession session) {
-        if (remove(session) && !differ(lockOwner(session.key()), session.principal())) {
+        if (remove(session) && !isOtherPrincipal(lockOwner(session.key()), session.principal())) {
             local.partitions().releaseAll(session.key().groupId(), session.key().memberId());
         }
     }

@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 /**
  * One pass over the stored share partition states in the state topic partitions that this node
  * leads. It deletes the states of deleted topics, groups and offsets. It also describes the share
- * partitions that have archiving records, which makes their leaders resume the dead letters that a
- * leader change interrupted.
+ * partitions whose records wait for their dead letters, which makes their leaders resume the dead
+ * letters that a leader change interrupted.
  */
 record StateSweep(ShareHost host, LocalShares local) {
 
@@ -53,7 +53,10 @@ record StateSweep(ShareHost host, LocalShares local) {
                 });
     }
 
-    /** One step at a time, so that the pass does not load the coordinators in a burst. */
+    /**
+     * Chains a step after the previous one, so that the pass does not load the coordinators in a
+     * burst.
+     */
     private CompletableFuture<Void> then(
             CompletableFuture<Void> before, Supplier<CompletableFuture<Void>> step) {
         return before.thenComposeAsync(done -> step.get(), host.timers()::submit)

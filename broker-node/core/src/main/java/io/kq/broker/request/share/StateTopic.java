@@ -52,7 +52,8 @@ final class StateTopic {
                 TopicConfig.SEGMENT_BYTES.key(),
                 settings.get(ShareGroupKeys.STATE_TOPIC_SEGMENT_BYTES).toString());
         int minIsr = Math.min(settings.get(ShareGroupKeys.STATE_TOPIC_MIN_ISR), replicas);
-        // Without the config, the minimum rises when the topic gets replicas on new brokers.
+        // If the config is left unset, the effective minimum rises as the topic gains replicas on
+        // new brokers.
         if (applies(ShareGroupKeys.STATE_TOPIC_MIN_ISR, settings)
                 && (replicas == wantedReplicas || minIsr > 2)) {
             configs.put(TopicConfig.MIN_INSYNC_REPLICAS.key(), Integer.toString(minIsr));

@@ -20,9 +20,9 @@ import java.util.TreeMap;
  *
  * <p>The consumer returns responses in order, finishes one poll before the next, and sends all its
  * queued acknowledgements with or before a fetch. So a record is <em>overtaken</em> if a fetch
- * arrives after an acknowledgement from a later poll, and before its own. Less proves nothing: the
- * consumer can fetch during a job, and one poll can have several responses. Time is passed in. Any
- * thread.
+ * arrives after an acknowledgement from a later poll, and before its own. Weaker evidence is not
+ * enough, because the consumer can fetch during a job, and one poll can have several responses.
+ * Time is passed in. Any thread.
  */
 final class UnacknowledgedRecords {
 
