@@ -10,9 +10,7 @@ public record LocalRead(FetchTarget target, ReadReplica replica) {
         return step().hasNews();
     }
 
-    /**
-     * Whether the target's offset is read from remote storage.
-     */
+    /** Whether the target's offset is read from remote storage. */
     public boolean isRemote() {
         return replica.reads().isRemote(target.offset());
     }

@@ -35,9 +35,7 @@ final class PlainCursor implements AutoCloseable {
 
     private static final int HEADER_OVERHEAD_BYTES = 16;
 
-    /**
-     * The size limit of one gRPC response. Clients reject larger messages.
-     */
+    /** The size limit of one gRPC response. Clients reject larger messages. */
     private static final int MESSAGE_BYTES_MAX = (4 << 20) - (64 << 10);
 
     private final UnpackBudget budget;

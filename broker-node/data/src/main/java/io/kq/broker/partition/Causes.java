@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts the failure of an asynchronous log operation to the error for the client.
- */
+/** Converts the failure of an asynchronous log operation to the error for the client. */
 final class Causes {
 
     private Causes() {}

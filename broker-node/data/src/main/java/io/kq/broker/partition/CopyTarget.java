@@ -11,9 +11,7 @@ import java.util.concurrent.CompletableFuture;
  */
 public interface CopyTarget {
 
-    /**
-     * The log's start and end offsets.
-     */
+    /** The log's start and end offsets. */
     LogEnds ends();
 
     /**
@@ -22,13 +20,9 @@ public interface CopyTarget {
      */
     boolean mayResume();
 
-    /**
-     * Replaces the log with an empty one that starts at {@code offset}.
-     */
+    /** Replaces the log with an empty one that starts at {@code offset}. */
     void restartAt(long offset);
 
-    /**
-     * Appends downloaded batches. The result completes when their bytes are no longer needed.
-     */
+    /** Appends downloaded batches. The result completes when their bytes are no longer needed. */
     CompletableFuture<?> append(List<BatchBytes> batches, long nowMillis);
 }

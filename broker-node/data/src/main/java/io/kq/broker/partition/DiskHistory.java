@@ -10,9 +10,7 @@ import java.util.OptionalLong;
  */
 public interface DiskHistory {
 
-    /**
-     * Stores nothing, and throws if a rollback is detected.
-     */
+    /** Stores nothing, and throws if a rollback is detected. */
     DiskHistory NONE = new DiskHistory() {};
 
     /** Reads the saved position from each directory that has one. Blocking. */
@@ -39,9 +37,7 @@ public interface DiskHistory {
     /** Called when the metadata has passed the check, so that replicas may take their roles. */
     default void onAdmitted() {}
 
-    /**
-     * Called at most once, when a rollback is detected. The node must then stop.
-     */
+    /** Called at most once, when a rollback is detected. The node must then stop. */
     default void onRollback(String evidence) {
         throw new IllegalStateException("the metadata was rolled back: " + evidence);
     }

@@ -12,9 +12,7 @@ import java.util.Locale;
  */
 public record Hold(Kind kind, String name, long offset, boolean keepsTombstones) {
 
-    /**
-     * The offset of a hold whose owner could not be asked, so that every record is kept.
-     */
+    /** The offset of a hold whose owner could not be asked, so that every record is kept. */
     public static final long UNKNOWN = -1;
 
     /** The offset of a hold that keeps only tombstones. */
@@ -26,9 +24,7 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         SHARE_GROUP,
         /** Scheduled jobs that no share group reads yet. */
         UNCLAIMED_JOBS,
-        /**
-         * A mirror, whose source cluster may still have the records.
-         */
+        /** A mirror, whose source cluster may still have the records. */
         MIRROR,
         /** The continuous backup, which has yet to copy them. */
         BACKUP,
@@ -54,9 +50,7 @@ public record Hold(Kind kind, String name, long offset, boolean keepsTombstones)
         return offset != UNKNOWN;
     }
 
-    /**
-     * Returns this hold with its offset raised to at least {@code later}.
-     */
+    /** Returns this hold with its offset raised to at least {@code later}. */
     public Hold notBefore(long later) {
         return later > offset ? new Hold(kind, name, later, keepsTombstones) : this;
     }

@@ -243,9 +243,7 @@ final class HostedPartition {
         return failed;
     }
 
-    /**
-     * Whether the log is opening, open or out of service. Any thread.
-     */
+    /** Whether the log is opening, open or out of service. Any thread. */
     ReplicaCondition condition() {
         PartitionFollower following = follower;
         if (following != null && following.isHalted()) {
@@ -471,9 +469,7 @@ final class HostedPartition {
         standIn.tick();
     }
 
-    /**
-     * Tells the replica whether this node has had no controller contact for a session timeout.
-     */
+    /** Tells the replica whether this node has had no controller contact for a session timeout. */
     void updateControllerLost(boolean lost) {
         if (leader != null) {
             leader.updateControllerLost(lost);

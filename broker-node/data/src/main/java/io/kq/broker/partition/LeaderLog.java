@@ -63,9 +63,7 @@ public final class LeaderLog {
 
     private volatile TieredLog tiered;
 
-    /**
-     * True while no controller responds, so that another node may lead and have more records.
-     */
+    /** True while no controller responds, so that another node may lead and have more records. */
     private volatile boolean controllerLost;
 
     /** The error for requests after the epoch has ended, else null. Set once. */
@@ -204,8 +202,8 @@ public final class LeaderLog {
     }
 
     /**
-     * Whether the log itself would reject a batch of this producer whose transaction has ended
-     * since the coordinator confirmed it.
+     * Whether the log knows enough of the producer's markers to detect that a deposed coordinator
+     * has confirmed a transaction that has already ended.
      */
     public boolean detectsStaleConfirmation(long producerId) {
         return log.transactions().detectsStaleConfirmation(producerId);
@@ -504,9 +502,7 @@ public final class LeaderLog {
                         locally);
     }
 
-    /**
-     * The holds that retention must respect before it deletes local or remote records.
-     */
+    /** The holds that retention must respect before it deletes local or remote records. */
     public LogHolds holds() {
         return tiered.tier().holds().get();
     }

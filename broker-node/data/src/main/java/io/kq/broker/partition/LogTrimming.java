@@ -28,9 +28,7 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         return start;
     }
 
-    /**
-     * The log start offset that the policy alone would lead to, for a topic without tiering.
-     */
+    /** The log start offset that the policy alone would lead to, for a topic without tiering. */
     long expiredEnd(RetentionPolicy policy, long nowMillis) {
         long start = log.logStartOffset();
         List<SegmentFacts> segments = log.tiering().segments();
@@ -48,9 +46,7 @@ public record LogTrimming(LeaderLog reads, PartitionLog log, Runnable startMoved
         }
     }
 
-    /**
-     * Applies local retention, but only to records whose upload to remote storage is committed.
-     */
+    /** Applies local retention, but only to records whose upload to remote storage is committed. */
     void retainUploaded(RetentionPolicy policy, long nowMillis) {
         long uploaded = reads.tier().map(TierPointer::endOffset).orElse(0L);
         long start = log.logStartOffset();

@@ -26,9 +26,7 @@ public record PartitionDependencies(
         TierLinks tiers,
         ThreadSource threads) {
 
-    /**
-     * Creates dependencies that save no metadata position.
-     */
+    /** Creates dependencies that save no metadata position. */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
@@ -39,9 +37,7 @@ public record PartitionDependencies(
         this(leaders, controller, core, memories, DiskHistory.NONE, tiers, threads);
     }
 
-    /**
-     * Creates dependencies that use system threads and save no metadata position.
-     */
+    /** Creates dependencies that use system threads and save no metadata position. */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,
@@ -51,9 +47,7 @@ public record PartitionDependencies(
         this(leaders, controller, core, memories, tiers, ThreadSource.SYSTEM);
     }
 
-    /**
-     * Creates dependencies without tiered storage.
-     */
+    /** Creates dependencies without tiered storage. */
     public PartitionDependencies(
             LeaderLinks leaders,
             IsrProposals controller,

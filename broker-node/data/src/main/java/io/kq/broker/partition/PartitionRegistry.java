@@ -188,9 +188,7 @@ public final class PartitionRegistry implements AutoCloseable {
         }
     }
 
-    /**
-     * Tells all replicas whether this node has had no controller contact for a session timeout.
-     */
+    /** Tells all replicas whether this node has had no controller contact for a session timeout. */
     public void updateControllerLost(boolean lost) {
         loop.submit(
                 () -> {
@@ -215,9 +213,7 @@ public final class PartitionRegistry implements AutoCloseable {
         return readRouting;
     }
 
-    /**
-     * Sets the reader for records of tiered partitions that lie below the local log start.
-     */
+    /** Sets the reader for records of tiered partitions that lie below the local log start. */
     public void readTiersFrom(RemoteLogs logs) {
         remote = Optional.of(logs);
     }
@@ -297,9 +293,7 @@ public final class PartitionRegistry implements AutoCloseable {
                 });
     }
 
-    /**
-     * The components that keep records beyond their retention or compaction.
-     */
+    /** The components that keep records beyond their retention or compaction. */
     public LogHolds holds() {
         return holds;
     }

@@ -32,9 +32,7 @@ record PartitionTier(
         Supplier<Optional<RemoteLogs>> reads,
         Supplier<LogHolds> holds) {
 
-    /**
-     * Returns the instance for a partition that is not tiered.
-     */
+    /** Returns the instance for a partition that is not tiered. */
     static PartitionTier none(TopicIdPartition id) {
         return new PartitionTier(
                 id,

@@ -7,9 +7,7 @@ import io.kq.metadata.record.Capability;
 import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
-/**
- * Chooses the follower that a leader sends a consumer to (KIP-392). Pure.
- */
+/** Chooses the follower that a leader sends a consumer to (KIP-392). Pure. */
 final class ReplicaSelector {
 
     private ReplicaSelector() {}

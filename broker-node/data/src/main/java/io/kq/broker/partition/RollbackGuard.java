@@ -37,9 +37,7 @@ final class RollbackGuard {
     private final DiskHistory disks;
     private final Executor background;
 
-    /**
-     * The metadata positions that earlier processes saved in the data directories.
-     */
+    /** The metadata positions that earlier processes saved in the data directories. */
     private final List<SeenMetadata> savedPositions;
 
     /** Replicas that a state in the quorum's history assigned to this node. */
@@ -59,14 +57,10 @@ final class RollbackGuard {
 
     private volatile boolean saveInProgress;
 
-    /**
-     * The newest position that was read or written. Guarded by this.
-     */
+    /** The newest position that was read or written. Guarded by this. */
     private SeenMetadata saved;
 
-    /**
-     * Set after the final save, so that no later one overwrites it. Guarded by this.
-     */
+    /** Set after the final save, so that no later one overwrites it. Guarded by this. */
     private boolean finalSaveDone;
 
     /** Blocking: reads the directories. */

@@ -38,9 +38,7 @@ final class StandInReads implements FollowerConsumers {
     /** Written under the monitor. */
     private volatile @Nullable Served served;
 
-    /**
-     * The watermarks when consumers were last woken. Guarded by this.
-     */
+    /** The watermarks when consumers were last woken. Guarded by this. */
     private @Nullable Watermarks published;
 
     /** Guarded by this. */

@@ -106,9 +106,7 @@ final class TierAlignment {
         return restarting;
     }
 
-    /**
-     * Starts the alignment, unless it has already started in this leader epoch.
-     */
+    /** Starts the alignment, unless it has already started in this leader epoch. */
     void begin(PartitionLog log, FollowerFiles files) {
         int epoch = leaderEpoch;
         MetadataImage image = tier.image().get();

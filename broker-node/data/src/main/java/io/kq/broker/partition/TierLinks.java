@@ -49,9 +49,7 @@ public interface TierLinks {
     CompletableFuture<?> download(
             TopicIdPartition partition, TierPointer backup, CopyTarget target);
 
-    /**
-     * The links of a node without tiered storage.
-     */
+    /** The links of a node without tiered storage. */
     TierLinks NONE =
             new TierLinks() {
                 @Override

@@ -28,9 +28,7 @@ import java.util.Optional;
  */
 public record TopicSettings(Map<TopicConfig, String> defaults) {
 
-    /**
-     * The settings of a node that sets no defaults.
-     */
+    /** The settings of a node that sets no defaults. */
     public static final TopicSettings BUILT_IN = new TopicSettings(Map.of());
 
     /**
@@ -96,9 +94,7 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 agesByTimestamp);
     }
 
-    /**
-     * The topic's compression; empty for {@code compression.type=producer}.
-     */
+    /** The topic's compression; empty for {@code compression.type=producer}. */
     private Optional<Compression> compression(TopicImage topic) {
         String type = text(TopicConfig.COMPRESSION_TYPE, topic);
         Optional<CompressionCodec> codec =
@@ -132,9 +128,7 @@ public record TopicSettings(Map<TopicConfig, String> defaults) {
                 : age;
     }
 
-    /**
-     * The topic's compaction policy; empty if it is not compacted.
-     */
+    /** The topic's compaction policy; empty if it is not compacted. */
     Optional<CompactionPolicy> compaction(TopicImage topic) {
         return isCompacted(topic)
                 ? Optional.of(

@@ -61,7 +61,8 @@ final class DeadLetterBatch {
 
     /** Adds the wanted records of a source batch, and returns {@link #hasRoom}. */
     boolean copyFrom(RecordReader source) {
-        // A record that fitted into its topic only because it was compressed must fit again.
+        // Keep the source's codec, because a record that fitted into its topic only when compressed
+        // must also fit into the dead-letter topic.
         codec = CompressionCodec.ofId(source.header().codecId());
         while (hasRoom() && !source.isControl() && source.advance()) {
             addWithoutCopiesBefore(source.offset());
@@ -102,7 +103,8 @@ final class DeadLetterBatch {
         List<BatchRecord.Header> headers = new ArrayList<>();
         if (copy != null) {
             headers.addAll(copy.headers());
-            // A record that was a dead letter before would have them twice.
+            // Remove the dead-letter headers of a record that was a dead letter before, or it would
+            // have them twice.
             headers.removeIf(header -> header.key().startsWith(DeadLetterHeaders.PREFIX));
             headers.add(header(DeadLetterHeaders.COPY, true));
         }

@@ -75,7 +75,8 @@ record DeadLetterCopier(
         }
         long end = batch.offset();
         CompletableFuture<Void> written = append(target, batch.build());
-        // After the failure of a batch with several letters, they are tried one by one.
+        // Only a single record needs these fallbacks. After a batch of several has failed,
+        // DeadLetterLoop retries them one by one.
         if (copies && batch.isSingle()) {
             written = ifTooLarge(written, () -> append(target, batch.buildCompressed()));
             written = ifTooLarge(written, () -> append(target, withoutCopy(records, end)));

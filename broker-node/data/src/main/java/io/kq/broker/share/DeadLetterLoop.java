@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drives the {@link DeadLetterWriter} of one share partition, one batch at a time, until no record
- * is archiving. After a failure it tries one record at a time, so that a record that cannot be
- * written does not block the others. Thread-safe: at most one attempt runs at a time.
+ * waits for its dead letter. After a failure it tries one record at a time, so that a record that
+ * cannot be written does not block the others. Thread-safe: at most one attempt runs at a time.
  */
 final class DeadLetterLoop {
 

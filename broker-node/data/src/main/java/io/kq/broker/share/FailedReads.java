@@ -48,7 +48,8 @@ final class FailedReads {
             pendingSinceNanos = OptionalLong.of(nowNanos);
             environment.timers().schedule(DOWNLOAD_WAIT, wake);
         }
-        // A slow object store is no reason to skip records that were never delivered.
+        // Only retries are set aside. A slow object store is no reason to skip records that were
+        // never delivered.
         if (nowNanos - pendingSinceNanos.getAsLong() < DOWNLOAD_WAIT.toNanos()
                 || offset >= partition.status().endOffset()) {
             return false;

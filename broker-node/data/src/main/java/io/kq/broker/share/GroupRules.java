@@ -40,7 +40,10 @@ public final class GroupRules {
             long holdMillis,
             JobLifetime lifetime) {}
 
-    /** {@code holdMillis}: the value of {@link QueueHolds#SETTING}. */
+    /**
+     * Creates the rules. {@code holdMillis} supplies {@link QueueHolds#SETTING}, the longest time
+     * for which unfinished jobs are kept beyond retention.
+     */
     public GroupRules(
             Supplier<ShareGroupConfig> current,
             Supplier<MetadataImage> metadata,
@@ -120,7 +123,11 @@ public final class GroupRules {
         return config().offsetReset().kind() != OffsetReset.Kind.LATEST;
     }
 
-    /** As {@link #lifetime}, but with the hold that outlasts the group's delay config. */
+    /**
+     * How long the topic keeps this group's unfinished jobs. Unlike {@link #lifetime}, it includes
+     * the extra time that the topic has recorded for the group, even if the group's delay config
+     * has since been removed.
+     */
     JobLifetime lifetimeAsHolder(String groupId, UUID topicId) {
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(topicId).orElse(null);

@@ -19,9 +19,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * Handles the record locks that a share partition inherits from its previous owner. Locks are
- * stored only with key order, where a lock that is never acknowledged blocks its key until it
- * expires.
+ * Handles the record locks that a share partition inherits from its previous owner, the leader that
+ * last loaded its state. Locks are stored only with key order, where a lock that is never
+ * acknowledged blocks its key until it expires.
  *
  * <p>This class drops the locks of records that were never sent, redelivers the records that a
  * member cannot acknowledge to this leader, and counts for health the locks that the change of
@@ -29,12 +29,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class InheritedLocks {
 
-    /** Lets the last responses of the earlier leader arrive before this one's do. */
+    /**
+     * How long a new owner waits, so that the previous leader's last responses reach the consumer
+     * before its own.
+     */
     private static final long HANDOVER_MILLIS = 500;
 
     /**
-     * A leader that has failed may only be paused or cut off. Kafka's consumer waits this long for
-     * its response by default.
+     * How long redelivery waits after a broker has failed, because the previous leader may only be
+     * paused or cut off. Kafka's consumer waits this long for a response by default.
      */
     private static final long FAILOVER_MILLIS = 30_000;
 

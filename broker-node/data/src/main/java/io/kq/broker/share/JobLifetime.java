@@ -6,13 +6,14 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.config.TopicConfig;
 
 /**
- * How long after its timestamp a topic is sure to keep an unfinished job. A negative time is
- * unlimited. Pure.
+ * How long after its timestamp a topic is sure to keep an unfinished job, a record of a share group
+ * with delays. A negative time is unlimited. Pure.
  *
- * @param retention including the hold
- * @param compactionMillis until a later record with its key may replace it, including the hold
- * @param holdMillis as {@link HoldPolicy#millis}
- * @param strict whether a job outlives these times unless a dead letter has saved it
+ * @param retention the topic's retention, extended by {@code holdMillis}
+ * @param compactionMillis the time until a later record with its key may replace it; at least
+ *     {@code holdMillis}
+ * @param holdMillis how much longer than its retention a job is kept, or {@link QueueHolds#OFF}
+ * @param strict whether a job outlives these times unless it has been copied to a dead letter
  */
 record JobLifetime(
         RetentionPolicy retention, long compactionMillis, long holdMillis, boolean strict) {
@@ -39,7 +40,10 @@ record JobLifetime(
                 : Math.min(retentionMillis, compactionMillis);
     }
 
-    /** The longest delay that is scheduled. Without a hold, compaction would rule out every one. */
+    /**
+     * The longest delivery delay that a group may use. Compaction counts only if jobs are kept
+     * beyond it, because it would otherwise rule out every delay.
+     */
     long delayMillisMax() {
         return holdMillis > 0 ? millis() : retention.retentionMillis();
     }

@@ -63,8 +63,8 @@ public final class LedShare implements PartitionWatcher {
     private volatile long lastTurn;
 
     /**
-     * The average in the last read that acquired records, or 0 before the first. It keeps the next
-     * read from being much larger than needed.
+     * The average bytes per offset in the last read that acquired records, or 0 before the first.
+     * It keeps the next read from being much larger than needed.
      */
     private volatile long bytesPerOffset;
 
@@ -120,7 +120,10 @@ public final class LedShare implements PartitionWatcher {
         return partition.expireBefore(deadLetterEnd);
     }
 
-    /** Nothing is expired any more, perhaps because the retention was raised. */
+    /**
+     * Stops turning old records into dead letters, because none is expired any more, for example
+     * after the retention was raised.
+     */
     void endHold() {
         var unused = partition.expireBefore(0);
     }
@@ -229,7 +232,8 @@ public final class LedShare implements PartitionWatcher {
     private LogSlice slice(BatchScan scan, List<AcquiredRange> acquired, boolean mayBlock) {
         LogSlice copy = null;
         backgroundReads.updateAndGet(left -> Math.max(0, left - 1));
-        // Other deliveries follow the log, and are sent without a copy.
+        // Only delays, key order and redeliveries scatter the acquired records. Other deliveries
+        // are contiguous, and are sent without a copy.
         if (partition.looksAhead() || acquired.get(0).deliveryCount() > 1) {
             SparseDelivery delivery = new SparseDelivery(scan.headers(), acquired);
             if (delivery.isSparse()) {

@@ -116,7 +116,8 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
             if (rejection.code() != ErrorCode.CORRUPT_BATCH) {
                 throw rejection;
             }
-            // The scan has verified the checksum, so the producer sent it like this.
+            // The scan has verified the checksum, so the log is intact and the producer sent an
+            // undecodable batch.
             return LongStream.range(Math.max(from, header.baseOffset()), header.nextOffset())
                     .limit(countMax)
                     .mapToObj(

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * This broker's side of the protocol that reserves a member for a record's final trial: a delivery
- * during which the member holds no other record. Kafka's consumer fetches from all leaders at once.
- * Without a reservation, a poison record from one broker could cause every crash that is blamed on
- * a good record from another.
+ * This broker's side of the protocol that reserves a member for a record's final trial: the
+ * delivery of a record that has repeatedly gone unacknowledged, during which the member holds no
+ * other record. Kafka's consumer fetches from all leaders at once. Without a reservation, a poison
+ * record from one broker could cause every crash that is blamed on a good record from another.
  *
  * <p>The broker pauses deliveries to the member, and asks the other brokers to do the same. Once
  * all have replied that the member holds nothing, it may deliver the record. Pauses expire by
@@ -32,7 +32,10 @@ public final class MemberReservation implements Reservation {
     /** How long the other brokers' agreement is valid, counted from when the request was sent. */
     private static final long GRANT_MILLIS = 750;
 
-    /** Outlasts the grant and then the consumer's other fetches, which wait 500 ms by default. */
+    /**
+     * How long a pause lasts. It covers {@link #GRANT_MILLIS} and then the consumer's other
+     * fetches, which wait 500 ms by default.
+     */
     private static final long PAUSE_MILLIS = 1_500;
 
     /**

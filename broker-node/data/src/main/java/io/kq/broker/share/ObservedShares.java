@@ -27,7 +27,10 @@ import java.util.concurrent.Executor;
  */
 public final class ObservedShares {
 
-    /** Coordinators describe their groups far more often, so after this the group is gone. */
+    /**
+     * How long a description is kept. Coordinators describe their groups far more often, so an
+     * older one belongs to a deleted group.
+     */
     private static final Duration EXPIRY = Duration.ofMinutes(2);
 
     private static final int ENTRY_BYTES = 512;
@@ -53,7 +56,10 @@ public final class ObservedShares {
             long oldestMillis,
             long deletedBefore) {
 
-        /** The age stops growing once the record is finished: the next one's is not known yet. */
+        /**
+         * The age of the oldest unfinished record. It stops growing once that record is finished,
+         * because the next record's timestamp is not known yet.
+         */
         Duration age(ShareBacklog current, long nowMillis) {
             if (current.backlog() <= 0 || oldestMillis == NO_TIMESTAMP) {
                 return Duration.ZERO;
@@ -125,7 +131,10 @@ public final class ObservedShares {
                 });
     }
 
-    /** Leaves half of the memory to the sessions and share partitions that deliver. */
+    /**
+     * Reserves memory for an entry, unless that would take from the half of the budget that is left
+     * for sessions and loaded share partitions.
+     */
     private boolean tryCharge() {
         return memory.room() > memory.usage().limit() / 2 && memory.tryAdd(ENTRY_BYTES);
     }
@@ -185,7 +194,7 @@ public final class ObservedShares {
         return all;
     }
 
-    /** For a partition whose offsets the group has deleted. */
+    /** Removes the description of a partition whose offsets the group has deleted. */
     public void forget(String groupId, TopicPartition partition) {
         if (observations.remove(new Key(groupId, partition)) != null) {
             memory.add(-ENTRY_BYTES);

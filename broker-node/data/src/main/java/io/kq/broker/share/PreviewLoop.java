@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the previews that a share partition needs for delays and key order, and passes them to it.
- * Thread-safe: at most one read runs at a time.
+ * Reads the previews (the keys and delivery times of upcoming records) that a share partition needs
+ * for delays and key order, and passes them to it. Thread-safe: at most one read runs at a time.
  */
 final class PreviewLoop {
 

@@ -11,7 +11,8 @@ record QueueTime(Clock clock, long startMillis, long startNanos) {
     private static final long STEP_MILLIS = 250;
 
     static QueueTime start(Clock clock) {
-        // In this order, so that a pause between them makes no record early.
+        // Read the wall clock first. A pause between the two reads then makes this clock slow, so
+        // no record is delivered early.
         return new QueueTime(clock, clock.epochMillis(), clock.nanoTime());
     }
 
@@ -21,7 +22,7 @@ record QueueTime(Clock clock, long startMillis, long startNanos) {
 
     /** When to wake up for a deadline, by the monotonic clock. */
     long alarmNanos(long deadlineMillis) {
-        // A time in a later century would overflow.
+        // Cap the deadline, because one that is centuries away would overflow in nanoseconds.
         long dueMillis = Math.min(deadlineMillis, millis() + Integer.MAX_VALUE);
         return startNanos + TimeUnit.MILLISECONDS.toNanos(dueMillis - startMillis);
     }

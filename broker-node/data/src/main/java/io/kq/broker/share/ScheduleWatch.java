@@ -11,16 +11,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells whether a share partition's scheduled jobs will live to their time. The queue keeps no
- * timestamps, so this reads those of two jobs: the one with the latest time, and the first, which
- * retention reaches before any other. Any thread; never blocks.
+ * Detects scheduled records (jobs) that retention may delete before they are due, for a health
+ * warning. The share partition keeps no timestamps, so this class reads those of two jobs: the one
+ * with the latest due time, and the first in the log, which retention reaches before any other. Any
+ * thread may call it, and it never blocks.
  */
 final class ScheduleWatch {
 
     private final Previews log;
     private final Clock clock;
 
-    /** By offset. */
+    /** The reads of the jobs' timestamps, by offset. */
     private final Map<Long, CompletableFuture<Preview>> reads = new HashMap<>();
 
     ScheduleWatch(Previews log, Clock clock) {
@@ -28,7 +29,10 @@ final class ScheduleWatch {
         this.clock = clock;
     }
 
-    /** The end of a sentence about the partition; empty if the jobs are safe. */
+    /**
+     * Describes the risk, as text that follows the partition's name in a sentence; empty if the
+     * jobs are safe.
+     */
     synchronized Optional<String> risk(
             List<Range> jobs, JobLifetime lifetime, ShareGroupConfig group) {
         reads.keySet().retainAll(jobs.stream().map(Range::start).toList());
@@ -56,7 +60,7 @@ final class ScheduleWatch {
                 : Optional.empty();
     }
 
-    /** Now, until the record has been read. */
+    /** The record's timestamp, or the current time until it has been read. */
     private long timestampMillis(long offset) {
         long nowMillis = clock.epochMillis();
         CompletableFuture<Preview> read =

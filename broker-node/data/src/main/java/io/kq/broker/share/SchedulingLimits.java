@@ -5,7 +5,7 @@ package io.kq.broker.share;
  *
  * @param delayMillisMax a job with a longer delay may be removed before its time; -1: unlimited
  * @param hasGroup whether a share group with delays reads the topic
- * @param sizeLimited whether the topic has a size limit, which waits for no job
+ * @param sizeLimited whether {@code retention.bytes} may delete a job before it has run
  * @param deadLetters whether all those groups copy a job into a dead letter before it is deleted
  */
 public record SchedulingLimits(

@@ -9,6 +9,7 @@ import java.util.List;
 
 /**
  * The state that a leader has claimed and loaded, from which it starts a {@link SharePartition}.
+ * The claim makes the leader the state's owner, and fences earlier owners.
  *
  * @param sentNanos when the claim was sent
  * @param grantedNanos when its response arrived; no earlier owner has renewed its lease since
@@ -26,7 +27,7 @@ public record ShareClaim(
         List<ParkedPage> pages,
         boolean inherited,
         OffsetRanges finished) {
-    /** Without finished offsets. */
+    /** Creates a claim without offsets that were finished elsewhere. */
     public ShareClaim(
             ShareKey key,
             StateOwner owner,

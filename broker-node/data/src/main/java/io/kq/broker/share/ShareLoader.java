@@ -149,7 +149,10 @@ final class ShareLoader {
         }
     }
 
-    /** A snapshot that differs from the stored one is stored before any record is delivered. */
+    /**
+     * Creates the first snapshot, or truncates the stored one to match the log. A changed snapshot
+     * is stored before any record is delivered.
+     */
     private CompletableFuture<ShareClaim> reconcileWithLog(StoredState stored, long sentNanos) {
         if (mustExist && !stored.isStarted()) {
             throw new RejectedException(ErrorCode.FENCED_STATE_EPOCH, "It has been deleted.");

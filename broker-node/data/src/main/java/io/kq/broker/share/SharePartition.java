@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The leader's state of one partition for one share group. It runs the {@link ShareQueue} state
  * machine: it supplies the time, fires the timers, stores the changes and wakes waiting fetches. It
- * does not read the log; {@link LedShare} does. An instance lives from a claim of the stored state
- * until {@link #end}.
+ * does not read the log; {@link LedShare} does. An instance is the <em>owner</em> of the stored
+ * state from its claim until {@link #end}. Locks that an earlier owner stored are
+ * <em>inherited</em>.
  *
  * <p>Thread-safe. The monitor guards the queue, and is held only for one step of it. The step's
  * side effects, such as state writes and wake-ups, run after the monitor is released. An
@@ -142,7 +143,7 @@ public final class SharePartition {
         return stored();
     }
 
-    /** Drops the records before the log start offset, as {@link ShareQueue#trim} does. */
+    /** Drops the unfinished records that the log no longer has, except those that members hold. */
     public void trim(long logStartOffset) {
         synchronized (this) {
             trimOffset = logStartOffset;
@@ -154,7 +155,7 @@ public final class SharePartition {
         change((currentRules, millis) -> queue.trim(logStartOffset));
     }
 
-    /** As {@link ShareQueue#inheritedHolders}, after the last step. */
+    /** The members that hold inherited locks, with their principals, as of the last step. */
     Map<String, String> inheritedHolders() {
         return inheritedHolders;
     }
@@ -171,7 +172,10 @@ public final class SharePartition {
         change((currentRules, millis) -> queue.repeatInherited(memberId));
     }
 
-    /** As {@link ShareQueue#repeat}. */
+    /**
+     * Makes the member's next fetches deliver again the records that it holds at these offsets, so
+     * that it can acknowledge them.
+     */
     public void repeat(String memberId, OffsetRanges offsets) {
         change((currentRules, millis) -> queue.repeat(memberId, offsets));
     }
@@ -185,8 +189,9 @@ public final class SharePartition {
     }
 
     /**
-     * As {@link ShareQueue#expireBefore}. Completes with a start offset that is stored, so that no
-     * later owner needs the records before it.
+     * Turns the unfinished records before an offset into dead letters, if the group has a topic for
+     * them. Completes with a start offset that is stored, so that no later owner needs the records
+     * before it.
      */
     CompletableFuture<Long> expireBefore(long offset) {
         change((currentRules, millis) -> queue.expireBefore(offset));
@@ -200,7 +205,7 @@ public final class SharePartition {
 
     /**
      * Lets fetches skip a part of the log until it can be read again. Returns false, and does
-     * nothing, if the cluster cannot park records yet.
+     * nothing, if the cluster's metadata version cannot store skipped records yet.
      */
     boolean onUnreadable(Unreadable.Span span, String reason) {
         if (!rules.get().parks()) {
@@ -243,7 +248,10 @@ public final class SharePartition {
         return offset < logEnd ? offset : -1;
     }
 
-    /** As {@link ShareQueue#isStale}, for a fetch that began at {@code startNanos}. */
+    /**
+     * Whether a fetch that began at {@code startNanos} has waited so long that its member may have
+     * started work from another broker.
+     */
     synchronized boolean isStale(long startNanos) {
         return queue.isStale(
                 rules.get(), TimeUnit.NANOSECONDS.toMillis(clock.nanoTime() - startNanos));
@@ -280,7 +288,8 @@ public final class SharePartition {
             } else if (ended == null) {
                 ShareRules currentRules = rules.get();
                 long room = room();
-                // Without this lock, two fetches of a member could each acquire a record on trial.
+                // Without this lock, two fetches of one member could each acquire a record that
+                // must be delivered alone.
                 synchronized (request.workload()) {
                     acquired =
                             queue.acquire(
@@ -493,7 +502,10 @@ public final class SharePartition {
         }
     }
 
-    /** An ended owner stores its final revision and no later one, such as its dropped locks. */
+    /**
+     * The revision to store. After {@link #end} it stays at the final revision, so that dropping
+     * the locks is not stored.
+     */
     private long revisionToStore() {
         Invariant.checkMonitorHeld(this, key);
         return finalRevision != null ? finalRevision.number() : queue.revision();

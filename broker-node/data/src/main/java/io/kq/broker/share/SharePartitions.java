@@ -68,7 +68,7 @@ public final class SharePartitions {
 
     /**
      * A share partition that is loading or loaded. {@code confirmed} completes when the group's
-     * coordinator has confirmed the state epoch.
+     * coordinator has confirmed the state epoch, which grows with each offset reset.
      */
     private record Slot(
             ShareKey key,
@@ -202,10 +202,10 @@ public final class SharePartitions {
     }
 
     /**
-     * Starts to load a share partition with parked records while the coordinator is still being
-     * asked for the state epoch. That can be slow, because the coordinator may have failed together
-     * with the last leader. The stored state may be obsolete, so the share partition starts only
-     * after an {@link #open} confirms its epoch.
+     * Starts to load a share partition that has pages of waiting records while the coordinator is
+     * still being asked for the state epoch. That can be slow, because the coordinator may have
+     * failed together with the last leader. The stored state may be obsolete, so the share
+     * partition starts only after an {@link #open} confirms its epoch.
      */
     public void preload(ShareKey key, PartitionLeader leader) {
         Slot slot = slot(key);
@@ -353,8 +353,8 @@ public final class SharePartitions {
     }
 
     /**
-     * Ends the backoffs of a share partition, and returns its backlog from before that. Inherited
-     * locks end too, and count as waiting.
+     * Ends the backoffs of a share partition, and returns its backlog from before that. Locks that
+     * an earlier leader granted end too, and count as waiting.
      */
     public CompletableFuture<ShareBacklog> endBackoffs(
             ShareKey key, PartitionLeader leader, ShareStart start) {
@@ -371,7 +371,10 @@ public final class SharePartitions {
                                                                         before)));
     }
 
-    /** A failed leader may have stored locks whose records it never sent. */
+    /**
+     * Also drops the inherited locks, because a failed leader may have stored locks whose records
+     * it never sent.
+     */
     private static CompletableFuture<ShareBacklog> retryNow(
             SharePartition partition, ShareBacklog before) {
         long count = before.waiting() + partition.inheritedCount();

@@ -279,9 +279,9 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     }
 
     /**
-     * The indexes of the sources, the least recently served first. A paced response often has room
-     * for only one partition, and round robin would skip some whenever a fetch stays empty or a
-     * member is new.
+     * The indexes of the sources, the least recently served first. With fair delivery, a response
+     * often has room for only one partition, and round robin would skip some whenever a fetch stays
+     * empty or a member is new.
      */
     private int[] leastRecentlyServedFirst() {
         int count = sources.size();
@@ -296,7 +296,10 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
         return indexes;
     }
 
-    /** False only for new records that ended the fetch's wait as soon as they were committed. */
+    /**
+     * Whether another leader may have had time to deliver the records. It is false only for new
+     * records that ended the fetch's wait as soon as they were committed.
+     */
     private boolean isAged(ShareRead read, long logEndAtStart) {
         return bytesMin > 1
                 || read.acquired().get(0).firstOffset() < logEndAtStart

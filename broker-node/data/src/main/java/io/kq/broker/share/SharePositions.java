@@ -9,7 +9,10 @@ import io.kq.protocol.SharePosition;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Reads a share partition's position at its leader. Any thread; never blocks. */
+/**
+ * Reads a share partition's position, the set of offsets that its group has finished, at its
+ * leader. Any thread may call it, and it never blocks.
+ */
 public final class SharePositions {
     private SharePositions() {}
 

@@ -29,10 +29,11 @@ import org.jspecify.annotations.Nullable;
  * and the next includes all changes made meanwhile. A failed write is retried with the newest
  * snapshot. Thread-safe.
  *
- * <p>Writes also renew the owner's lease. A successful write proves that no other leader had
- * claimed the state when it was sent. The owner relies on that for {@link #LEASE} after sending,
- * and a new owner confirms no acknowledgement for the same time after its claim. So a leader that
- * does not know of its successor never delivers a record that was accepted there.
+ * <p>Writes also renew the lease of the owner, the leader that has claimed the state. A successful
+ * write proves that no other leader had claimed the state when it was sent. The owner relies on
+ * that for {@link #LEASE} after sending, and a new owner confirms no acknowledgement for the same
+ * time after its claim. So a leader that does not know of its successor never delivers a record
+ * that was accepted there.
  */
 final class StateWriter {
 
@@ -68,7 +69,10 @@ final class StateWriter {
     private boolean closed;
     private @Nullable RejectedException fenced;
 
-    /** {@code claimedNanos}: when the claim that made {@code owner} was sent. */
+    /**
+     * Creates a writer. {@code claimedNanos} is when the owner sent its claim, which starts its
+     * lease.
+     */
     StateWriter(
             ShareEnvironment environment,
             ShareKey key,
@@ -135,7 +139,8 @@ final class StateWriter {
     }
 
     private void write() {
-        // The source takes the share partition's lock, which comes first.
+        // The snapshot source takes the share partition's lock, which must be acquired before this
+        // one.
         Invariant.checkMonitorNotHeld(this, key);
         StateOwner next;
         long wanted;
@@ -152,7 +157,8 @@ final class StateWriter {
         }
         long sentNanos = environment.clock().nanoTime();
         Revision revision = source.get();
-        // Otherwise no write would ever be enough, and they would repeat without a pause.
+        // If the source returned an older revision than the one requested, writes would repeat
+        // forever without a pause.
         Invariant.checkOrder(wanted, revision.number(), "wanted revision <= written revision", key);
         StoredState encoded = encoder.encode(next, revision.snapshot(), revision.pages());
         var unused =

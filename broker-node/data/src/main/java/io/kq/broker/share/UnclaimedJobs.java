@@ -11,12 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Searches one partition for scheduled jobs that no group has claimed. It reads a record without a
- * job only once, so it serves one leader epoch. One search at a time; never blocks.
+ * Searches one partition for scheduled records (jobs) that no share group delivers yet, so that
+ * retention can keep them. It remembers how far it has found none, so an instance is valid for only
+ * one leader epoch. Only one search may run at a time. It never blocks.
  */
 final class UnclaimedJobs {
 
-    /** How long after its time a job waits for a group, unless the search is for all jobs. */
+    /**
+     * How long after its delivery time a job is kept for a group to appear, unless the scope is
+     * {@link Scope#ALL}.
+     */
     static final Duration WORKER_WAIT = Duration.ofDays(7);
 
     private static final int SAMPLE_READS = 16;
@@ -26,11 +30,17 @@ final class UnclaimedJobs {
 
     /** Which jobs a search finds. */
     enum Scope {
-        /** All. A damaged record fails the search. */
+        /** All jobs. A damaged record fails the search. */
         ALL,
-        /** Those within {@link #WORKER_WAIT}. Damaged records may be deleted. */
+        /**
+         * Jobs that are at most {@link #WORKER_WAIT} overdue. A damaged record ends the search
+         * without a result, so that retention may delete it.
+         */
         RECENT,
-        /** The same among only the first records, of a topic that is not known to have jobs. */
+        /**
+         * As {@link #RECENT}, but only among the first records. It is used for a topic that is not
+         * known to have jobs.
+         */
         SAMPLE
     }
 

@@ -5,10 +5,11 @@ import io.kq.broker.share.state.ShareKey;
 import java.util.List;
 
 /**
- * Records that an owner acquired for a member but could not send before it ended. Their locks may
- * be stored, so unless the next owner drops them, their keys are blocked until the locks expire.
+ * Records that a leader acquired for a member but could not send before it unloaded the share
+ * partition. Their locks may be stored, so unless the next leader drops them, their keys are
+ * blocked until the locks expire.
  *
- * @param leaderEpoch the leader epoch of that owner
+ * @param leaderEpoch the leader epoch in which they were acquired
  * @param ranges ascending
  */
 public record UnsentRecords(

@@ -31,9 +31,7 @@ final class RejectedSequences {
         }
     }
 
-    /**
-     * Records that an idempotent batch was rejected, so its client may send it again.
-     */
+    /** Records that an idempotent batch was rejected, so its client may send it again. */
     synchronized void onRejected(PartitionRef partition, RecordBatchHeader header) {
         last.put(Key.of(partition, header), header.baseSequence());
         if (last.size() > ENTRIES_MAX) {

@@ -29,9 +29,7 @@ import java.util.function.Supplier;
  */
 final class SchemaGate {
 
-    /**
-     * The most bytes that an event loop may decompress for one batch.
-     */
+    /** The most bytes that an event loop may decompress for one batch. */
     private static final int INLINE_BYTES_MAX = 1 << 20;
 
     private final MetadataSource metadata;

@@ -143,9 +143,7 @@ public final class ShareSession {
         return true;
     }
 
-    /**
-     * Ties the session to this connection, so that only its disconnect closes the session.
-     */
+    /** Ties the session to this connection, so that only its disconnect closes the session. */
     public synchronized void fetchesOn(Object current) {
         connection = current;
     }

@@ -75,7 +75,8 @@ final class ShareSessions {
     synchronized Optional<ShareSession> find(Key key, String principal) {
         ShareSession known = sessions.get(key);
         String owner = lockOwner(key);
-        if (isOtherPrincipal(owner.isEmpty() && known != null ? known.principal() : owner, principal)) {
+        if (isOtherPrincipal(
+                owner.isEmpty() && known != null ? known.principal() : owner, principal)) {
             throw new RejectedException(
                             ErrorCode.PERMISSION_DENIED,
                             "Member '"

@@ -25,9 +25,7 @@ public record PendingAppend(
         boolean needsMinIsr,
         AppendOrigin origin) {
 
-    /**
-     * Creates a producer's append that is rejected below {@code min.insync.replicas}.
-     */
+    /** Creates a producer's append that is rejected below {@code min.insync.replicas}. */
     public PendingAppend(
             BatchBytes batch, Acks wanted, long timeoutNanos, @Nullable AckListener listener) {
         this(batch, wanted, timeoutNanos, listener, true, AppendOrigin.PRODUCER);

@@ -14,9 +14,7 @@ public final class MissedTombstones {
     /** All records of the log were copied in this leader epoch; -1: unknown. */
     private volatile int copiedInEpoch = -1;
 
-    /**
-     * Records that the log is empty, so that all its records will come from this leader epoch.
-     */
+    /** Records that the log is empty, so that all its records will come from this leader epoch. */
     void onRestarted(int leaderEpoch) {
         copiedInEpoch = leaderEpoch;
     }

@@ -10,14 +10,17 @@ import io.kq.v1.DeferredRecords;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** The figures of deferred records as {@code DeferredRecords}, and their keys as bytes. */
+/**
+ * Converts the counts of scheduled and blocked records to and from {@code DeferredRecords}, and
+ * reduces record keys to a bounded size.
+ */
 public final class DeferredCodec {
 
     private static final int PREFIX_BYTES = 64;
 
     private DeferredCodec() {}
 
-    /** Consumes the buffer. */
+    /** Reduces a key to its first bytes and a checksum of the rest. Consumes the buffer. */
     public static RecordKey recordKey(ByteBuffer key) {
         byte[] prefix = new byte[Math.min(PREFIX_BYTES, key.remaining())];
         CRC32C rest = new CRC32C();
@@ -25,7 +28,10 @@ public final class DeferredCodec {
         return new RecordKey(new String(prefix, ISO_8859_1), (int) rest.getValue());
     }
 
-    /** {@code withKeys}: whether the receiver may read the topic. */
+    /**
+     * Converts the counts. Record keys are included only if {@code withKeys} is set, which requires
+     * that the receiver may read the topic.
+     */
     public static DeferredRecords toProto(Deferred deferred, boolean withKeys) {
         DeferredRecords.Builder proto =
                 DeferredRecords.newBuilder()

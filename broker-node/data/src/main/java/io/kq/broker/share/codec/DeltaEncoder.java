@@ -13,16 +13,19 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Encodes the writes of one owner. With key order, every delivery and every acknowledgement is a
- * write, and changes one lock of many. So a snapshot with locks is stored as its difference from a
- * base, which is an earlier snapshot in a page of its own. No delta depends on another, and
- * compaction remains the only clean-up.
+ * Encodes the state writes of one share partition, from its load until it is unloaded. With key
+ * order, every delivery and every acknowledgement is a write, and changes one lock of many. So a
+ * snapshot with locks is stored as its difference from a base, which is an earlier snapshot in a
+ * page of its own. No delta depends on another, and compaction remains the only clean-up.
  *
  * <p>One write at a time.
  */
 public final class DeltaEncoder {
 
-    /** With fewer, a base saves less than its record costs. */
+    /**
+     * A snapshot with fewer ranges is written whole, because a base would save less than its own
+     * record costs.
+     */
     private static final int RANGES_MIN = 8;
 
     private ShareSnapshot base = ShareSnapshot.startingAt(0, 0);
@@ -33,7 +36,8 @@ public final class DeltaEncoder {
     private int emptyDeltaBytes;
 
     /**
-     * What the deltas have spent on changes. When that would pay for a new base, one is written.
+     * The bytes that deltas have spent on changes since the last base. Once they reach the base's
+     * size, a new base is written.
      */
     private long changeBytes;
 
@@ -46,7 +50,8 @@ public final class DeltaEncoder {
             basePage = new byte[0];
             baseStored = false;
         }
-        // Only metadata.version 8 has locks, so no older node is given a delta.
+        // Locks are stored only from metadata.version 8, so a node that cannot read deltas never
+        // gets one.
         boolean whole = snapshot.holders().isEmpty() || snapshot.ranges().size() < RANGES_MIN;
         byte[] bytes = whole ? SnapshotCodec.bytes(snapshot) : deltaOrRebase(snapshot);
         if (baseStored) {
@@ -57,7 +62,7 @@ public final class DeltaEncoder {
         return new StoredState(owner, bytes, pages);
     }
 
-    /** The last write is committed. */
+    /** Notes that the last write is committed, so that the base need not be sent again. */
     public void onStored() {
         baseStored = true;
     }

@@ -23,10 +23,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A snapshot as a {@code StoredShareSnapshot}. */
+/**
+ * Converts a share partition's snapshot to and from its stored form, {@code StoredShareSnapshot}.
+ */
 public final class SnapshotCodec {
 
-    /** By their stored numbers. */
+    /** The record states, indexed by their stored numbers. */
     private static final List<State> STATES =
             List.of(
                     State.AVAILABLE,
@@ -44,12 +46,15 @@ public final class SnapshotCodec {
 
     private SnapshotCodec() {}
 
-    /** Never empty. */
+    /**
+     * Encodes a snapshot. The result is never empty, because no bytes would mean that no snapshot
+     * exists.
+     */
     public static byte[] bytes(ShareSnapshot snapshot) {
         return toProto(snapshot, snapshot.ranges()).build().toByteArray();
     }
 
-    /** With only some of its ranges. */
+    /** Converts a snapshot, with {@code ranges} in place of its own ranges. */
     static StoredShareSnapshot.Builder toProto(ShareSnapshot snapshot, List<Range> ranges) {
         StoredShareSnapshot.Builder proto =
                 StoredShareSnapshot.newBuilder()
@@ -213,7 +218,10 @@ public final class SnapshotCodec {
                         proto.getSkippedExceptJobs()));
     }
 
-    /** Without a member, unless the state is acquired. */
+    /**
+     * Decodes a range's last number: the index of its lock if it is acquired, and otherwise its due
+     * time, which is returned as a lock without a member.
+     */
     private static Lock lock(List<Lock> locks, State state, long number) {
         if (state != State.ACQUIRED) {
             return new Lock(

@@ -10,7 +10,7 @@ import io.kq.protocol.ShareStateTopic;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The value of a record in the state topic. */
+/** Encodes and decodes the values of the records in the share state topic. */
 public final class StateCodec {
 
     private StateCodec() {}

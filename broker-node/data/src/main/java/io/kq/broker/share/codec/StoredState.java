@@ -7,17 +7,22 @@ import java.util.Map;
 /**
  * The stored state of one share partition.
  *
- * @param snapshot encoded, and never modified; empty until the owner has chosen the start offset
- * @param pages by id: those that a write changes, without bytes if it removes them, or those that
- *     were read
+ * @param owner the leader that has claimed the state, and its last write
+ * @param snapshot the encoded snapshot, which must not be modified; empty until the owner has
+ *     chosen the start offset
+ * @param pages the pages of waiting records by id: those that a write changes, without bytes if it
+ *     removes them, or those that were read
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record StoredState(StateOwner owner, byte[] snapshot, Map<Integer, byte[]> pages) {
 
-    /** The page with the base of a {@linkplain DeltaEncoder delta}. Parked records start at 0. */
+    /**
+     * The id of the page that holds the base snapshot of a {@linkplain DeltaEncoder delta}. The
+     * pages of waiting records have ids from 0.
+     */
     public static final int BASE_PAGE = -1;
 
-    /** What a key without state has. */
+    /** The state of a share partition for which nothing is stored. */
     public static final StoredState NONE = of(StateOwner.NONE);
 
     public StoredState(StateOwner owner, byte[] snapshot) {
@@ -29,7 +34,10 @@ public record StoredState(StateOwner owner, byte[] snapshot, Map<Integer, byte[]
         return new StoredState(owner, new byte[0]);
     }
 
-    /** With a snapshot that can be decoded by itself: protobuf merges concatenated messages. */
+    /**
+     * Returns this state with the base appended to its snapshot, which can then be decoded by
+     * itself, because protobuf merges concatenated messages.
+     */
     public StoredState withBase(byte[] basePage) {
         byte[] both = Arrays.copyOf(snapshot, snapshot.length + basePage.length);
         System.arraycopy(basePage, 0, both, snapshot.length, basePage.length);

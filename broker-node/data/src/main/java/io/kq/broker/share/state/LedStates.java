@@ -34,7 +34,10 @@ public final class LedStates {
         this.clock = clock;
     }
 
-    /** The states of this leader's partition. */
+    /**
+     * Returns the stored states in this leader's partition of the state topic, and loads them if
+     * necessary.
+     */
     public CompletableFuture<StatePartition> of(PartitionLeader leader) {
         CompletableFuture<StatePartition> known = loaded.get(leader);
         if (known != null && !isUnusable(known)) {

@@ -7,9 +7,9 @@ import java.util.UUID;
 public record ShareKey(String groupId, TopicIdPartition partition) {
 
     /**
-     * Reads a {@link #text}.
+     * Parses the result of {@link #text}.
      *
-     * @throws IllegalArgumentException it is none
+     * @throws IllegalArgumentException if the text is not such a key
      */
     public static ShareKey parse(String text) {
         String[] parts = text.split(":", 3);
@@ -21,7 +21,7 @@ public record ShareKey(String groupId, TopicIdPartition partition) {
                 new TopicIdPartition(UUID.fromString(parts[0]), Integer.parseInt(parts[1])));
     }
 
-    /** The key of its records. */
+    /** The key of the share partition's snapshot records in the state topic. */
     public String text() {
         return partition.topicId() + ":" + partition.partition() + ":" + groupId;
     }

@@ -3,7 +3,10 @@ package io.kq.broker.share.state;
 import io.kq.broker.share.codec.StoredState;
 import java.util.concurrent.CompletableFuture;
 
-/** The state store, wherever a key's partition is led. Any thread; never blocks. */
+/**
+ * Reads and writes the stored state of share partitions, on whichever node leads their partition of
+ * the state topic. Any thread may call it, and it never blocks.
+ */
 @FunctionalInterface
 public interface ShareStates {
 

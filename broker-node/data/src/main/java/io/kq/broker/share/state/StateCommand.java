@@ -13,7 +13,10 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state, int first
         this(kind, key, state, 0);
     }
 
-    /** What it does. A claim or write of a fenced owner fails with FENCED_STATE_EPOCH. */
+    /**
+     * The kind of operation. The owner is the leader that has last claimed the state. A claim or
+     * write from a leader that was replaced fails with FENCED_STATE_EPOCH.
+     */
     public enum Kind {
         /** Returns the state, which may not be committed yet. */
         READ,
@@ -22,7 +25,10 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state, int first
          */
         CLAIM,
         WRITE,
-        /** Returns the owner as many pages from {@code firstPage} on as fit into a response. */
+        /**
+         * Returns as many pages of waiting records, from {@code firstPage} on, as fit into a
+         * response. Only the owner may read them.
+         */
         READ_PAGES,
         /** Removes the state, unless its state epoch is later than the command's. */
         DELETE
@@ -65,7 +71,7 @@ public record StateCommand(Kind kind, ShareKey key, StoredState state, int first
         return new StateCommand(Kind.READ_PAGES, key, StoredState.of(owner), firstPage);
     }
 
-    /** At least what its snapshot and pages take in a batch. */
+    /** An upper bound on the size of its snapshot and pages in a record batch. */
     int sizeBytes() {
         int bytes = state.snapshot().length;
         for (byte[] page : state.pages().values()) {

@@ -14,8 +14,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of this node for one partition of the state topic. One call is in flight, and what
- * arrives meanwhile goes into the next. Any thread.
+ * Batches this node's commands for one partition of the share state topic. One call to its leader
+ * is in flight at a time, and commands that arrive meanwhile go into the next. Any thread may call
+ * it.
  */
 public final class StateLane implements ShareStates {
 
@@ -25,7 +26,10 @@ public final class StateLane implements ShareStates {
 
     private final Function<List<StateCommand>, CompletableFuture<List<StateCommand.Result>>> leader;
 
-    /** Owns the fields below, and keeps calls that complete at once from nesting. */
+    /**
+     * The fields below are confined to this executor. It also keeps calls that complete at once
+     * from nesting on the stack.
+     */
     private final Executor serial = new SerialExecutor();
 
     private final Deque<Pending> queue = new ArrayDeque<>();

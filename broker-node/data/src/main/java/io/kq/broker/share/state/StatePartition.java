@@ -28,19 +28,21 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of the state topic at its leader, during one leader epoch. Its memory equals the
- * whole log, including what is not committed yet. A claim or write succeeds only when its own
- * record is committed, so a leader that was replaced confirms nothing. Any thread; never blocks.
+ * Serves the stored states of share partitions from one partition of the state topic, at its leader
+ * and during one leader epoch. Its in-memory state reflects the whole log, including uncommitted
+ * records. A claim (which makes a share partition's leader the owner of its state) or a write
+ * succeeds only when its own record is committed, so a state topic leader that was replaced
+ * confirms nothing. Any thread may call it, and it never blocks.
  */
 public final class StatePartition {
 
-    /** A request or response ends with the snapshot that exceeds this. */
+    /** The size limit of a request or response. Only its last snapshot may exceed it. */
     static final int CALL_BYTES = 1 << 20;
 
     /** The heap of a state, without its snapshot and its group's name. */
     private static final int STATE_BYTES = 256;
 
-    /** The same for a page. */
+    /** The heap of a page, without its bytes. */
     private static final int PAGE_BYTES = 80;
 
     /** The partition's log. */
@@ -62,7 +64,7 @@ public final class StatePartition {
     private final StoreBudget memory;
     private final Clock clock;
 
-    /** Owns the fields below. */
+    /** The fields below are confined to this executor. */
     private final Executor serial = new SerialExecutor();
 
     private final Map<ShareKey, StoredState> states = new HashMap<>();
@@ -104,7 +106,10 @@ public final class StatePartition {
         memory.add(heldBytes);
     }
 
-    /** Applies the first of the commands, at least one, and returns a result for each of those. */
+    /**
+     * Applies a prefix of the commands, at least one, and returns a result for each of those. The
+     * caller sends the rest again.
+     */
     public CompletableFuture<List<Result>> apply(List<StateCommand> commands) {
         return completedFuture(commands).thenComposeAsync(this::applyNow, serial);
     }
@@ -140,7 +145,8 @@ public final class StatePartition {
             StateCommand command = commands.get(results.size());
             StoredState pending = changes.get(command.key());
             if (pending != null && !pending.pages().isEmpty()) {
-                // It must see those pages, so it waits for the next call.
+                // An earlier command of this call changes this key's pages. This command must see
+                // them, so it waits for the next call.
                 break;
             }
             Result result = decide(command, changes);
@@ -180,7 +186,8 @@ public final class StatePartition {
                 if (!stored.owner().equals(caller)) {
                     yield fenced(stored);
                 }
-                // Only a commit shows that no other leader of this partition has newer pages.
+                // Rewrite the state, because only a successful commit proves that no other leader
+                // of this partition has newer pages.
                 changes.put(key, stored);
                 yield new Result(
                         new StoredState(caller, new byte[0], read(key, command.firstPage())), null);
@@ -195,7 +202,10 @@ public final class StatePartition {
         };
     }
 
-    /** An owner refers only to a base of its own, so its first write removes an earlier one. */
+    /**
+     * Adds the removal of an earlier owner's base snapshot to a new owner's first write, because an
+     * owner's deltas refer only to its own base.
+     */
     private StoredState firstWrite(StateCommand write) {
         Map<Integer, byte[]> changed = new TreeMap<>(write.state().pages());
         if (base(write.key()) != null) {
@@ -212,7 +222,8 @@ public final class StatePartition {
         if (!stored.owner().yieldsTo(caller)) {
             return fenced(stored);
         }
-        // Otherwise the clean-up could mistake a new topic for a deleted one.
+        // Reject a topic that this node does not know yet, or the periodic clean-up could mistake
+        // it for a deleted one and delete its state.
         if (!topicExists.test(key.partition().topicId())) {
             return Result.failed(
                     new RejectedException(
@@ -317,7 +328,8 @@ public final class StatePartition {
             return log.append(batch);
         } catch (RejectedException rejection) {
             if (!rejection.definite()) {
-                // The log may have the batch, which the memory does not.
+                // The log may have the batch although the in-memory state does not, so the state
+                // must be reloaded.
                 close();
             }
             throw rejection;

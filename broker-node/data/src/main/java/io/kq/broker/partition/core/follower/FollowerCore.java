@@ -160,9 +160,7 @@ public final class FollowerCore {
         return new Step(state, List.of());
     }
 
-    /**
-     * Ignores an older leader epoch. In a new one, even a halted replica subscribes again.
-     */
+    /** Ignores an older leader epoch. In a new one, even a halted replica subscribes again. */
     private static Step onLeaderChanged(FollowerState state, FollowedLeader leader) {
         if (leader.leaderEpoch() < state.leader().leaderEpoch() || leader.equals(state.leader())) {
             return noEffects(state);
@@ -239,7 +237,8 @@ public final class FollowerCore {
             // The leader has accepted this log, but only a saved mark proves that in an election.
             return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
-        if (state.phase() == Phase.SUBSCRIBING && mayCommitOldRecords(state, input.leaderHighWatermark())) {
+        if (state.phase() == Phase.SUBSCRIBING
+                && mayCommitOldRecords(state, input.leaderHighWatermark())) {
             return beginLogChange(state, new SaveMark(state.leader().leaderEpoch()));
         }
         List<FollowerEffect> effects = new ArrayList<>(2);

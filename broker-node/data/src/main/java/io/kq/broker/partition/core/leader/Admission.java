@@ -1,8 +1,6 @@
 package io.kq.broker.partition.core.leader;
 
-/**
- * Whether a leader accepts a write ({@link #TAKEN}), or why it rejects it.
- */
+/** Whether a leader accepts a write ({@link #TAKEN}), or why it rejects it. */
 public enum Admission {
     TAKEN,
     /** The leader has resigned. */

@@ -38,9 +38,7 @@ public record IsrView(
                 0, List.of(nodeId), List.of(new ReplicaView(nodeId, brokerEpoch, true)), 1);
     }
 
-    /**
-     * Whether there are at least {@code minimum} committed members.
-     */
+    /** Whether there are at least {@code minimum} committed members. */
     public boolean isEnough() {
         return committed.size() >= minimum;
     }

@@ -2,9 +2,7 @@ package io.kq.broker.partition.core.role;
 
 import io.kq.metadata.image.PartitionImage;
 
-/**
- * What a replica does if its log is damaged or its data directory is offline.
- */
+/** What a replica does if its log is damaged or its data directory is offline. */
 public enum FailedRole {
     /** It is the leader, and proposes an ISR of the other members. */
     HAND_OVER,

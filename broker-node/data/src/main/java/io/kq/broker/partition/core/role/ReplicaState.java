@@ -37,9 +37,7 @@ public record ReplicaState(
         return new ReplicaState(saved, KnownWatermark.NONE, 0, false, -1);
     }
 
-    /**
-     * Restores the high watermark that the previous process saved. Later calls have no effect.
-     */
+    /** Restores the high watermark that the previous process saved. Later calls have no effect. */
     public ReplicaState resumed(LogEnds log, History history) {
         return restored
                 ? this

@@ -151,7 +151,8 @@ public enum RoleChange {
      * Whether this leader may commit old records at offsets where the leader of an epoch that it
      * missed wrote others (a <em>late commit</em>, rule 46).
      */
-    private static boolean mayCommitOldRecords(PartitionImage partition, ReplicaState state, LogEnds log) {
+    private static boolean mayCommitOldRecords(
+            PartitionImage partition, ReplicaState state, LogEnds log) {
         int epoch = partition.leaderEpoch();
         long committed = state.watermark().asLeader(epoch, partition.history(), log.startOffset());
         return partition.replicas().size() > 1

@@ -58,9 +58,7 @@ final class LookAhead {
         this.keys = keys;
     }
 
-    /**
-     * Whether a limit on records or memory keeps it from reading more of the log.
-     */
+    /** Whether a limit on records or memory keeps it from reading more of the log. */
     boolean isFull() {
         return hasBufferedEntries() || keysFull;
     }
@@ -88,9 +86,7 @@ final class LookAhead {
                 offset, (int) Math.max(ENTRIES_MIN, Math.min(ENTRIES_MAX, fitting)));
     }
 
-    /**
-     * Whether the heap has room for the key chains' arrays to grow by their next step.
-     */
+    /** Whether the heap has room for the key chains' arrays to grow by their next step. */
     private boolean mayGrow(long roomBytes) {
         return keys == null || keys.size() < ORDERED_MIN || keys.heapBytes() / 8 < roomBytes;
     }

@@ -116,9 +116,7 @@ public final class ParkedPage {
                         + " records. Reset the group's offsets.");
     }
 
-    /**
-     * Returns this page without the records from {@code offset} on, or null if none remain.
-     */
+    /** Returns this page without the records from {@code offset} on, or null if none remain. */
     public @Nullable ParkedPage truncatedTo(long offset) {
         List<Range> rest =
                 ranges().stream()

@@ -39,9 +39,7 @@ final class ParkedPages {
         private int openId;
     }
 
-    /**
-     * The pages by id. Ids are reused, which limits the number of keys in the state topic.
-     */
+    /** The pages by id. Ids are reused, which limits the number of keys in the state topic. */
     private final List<@Nullable ParkedPage> pages = new ArrayList<>();
 
     private final BitSet usedIds = new BitSet();
@@ -242,9 +240,7 @@ final class ParkedPages {
         return floor != null && offset < floor.getValue().endOffset();
     }
 
-    /**
-     * The lowest blocked offset, or {@link Long#MAX_VALUE} if no record is blocked.
-     */
+    /** The lowest blocked offset, or {@link Long#MAX_VALUE} if no record is blocked. */
     long firstBlockedOffset() {
         return blocked.isEmpty() ? Long.MAX_VALUE : blocked.firstKey();
     }
@@ -289,9 +285,7 @@ final class ParkedPages {
         round++;
     }
 
-    /**
-     * The lowest parked offset, or {@link Long#MAX_VALUE} if no record is parked.
-     */
+    /** The lowest parked offset, or {@link Long#MAX_VALUE} if no record is parked. */
     long firstDueMillis() {
         return Math.min(firstDueMillis(backoffs), firstDueMillis(scheduled));
     }
@@ -318,9 +312,7 @@ final class ParkedPages {
         return count;
     }
 
-    /**
-     * The lowest offset in backoff, or {@link Long#MAX_VALUE} if there is none.
-     */
+    /** The lowest offset in backoff, or {@link Long#MAX_VALUE} if there is none. */
     long firstBackoffOffset() {
         return backoffs.byDue.stream()
                 .mapToLong(ParkedPage::startOffset)

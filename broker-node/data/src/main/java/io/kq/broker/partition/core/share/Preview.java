@@ -22,9 +22,7 @@ public record Preview(long start, long end, List<Entry> entries) {
     public record Entry(
             long offset, long timestampMillis, long deliverAtMillis, @Nullable RecordKey key) {
 
-        /**
-         * The delivery time of a record whose batch cannot be decoded.
-         */
+        /** The delivery time of a record whose batch cannot be decoded. */
         public static final long UNDECODABLE = -2;
 
         /**

@@ -95,9 +95,7 @@ record Ranges(
         return unfinished - acquired - waiting - archiving;
     }
 
-    /**
-     * Returns these ranges together with {@code more}, which may be in any order.
-     */
+    /** Returns these ranges together with {@code more}, which may be in any order. */
     Ranges with(List<Range> more) {
         if (more.isEmpty()) {
             return this;
@@ -108,9 +106,7 @@ record Ranges(
         return of(all);
     }
 
-    /**
-     * Returns the parts of these ranges whose offsets are not in {@code others}.
-     */
+    /** Returns the parts of these ranges whose offsets are not in {@code others}. */
     List<Range> without(Ranges others) {
         List<Range> rest = new ArrayList<>();
         int index = 0;
@@ -154,9 +150,7 @@ record Ranges(
                 .orElse(Long.MAX_VALUE);
     }
 
-    /**
-     * The first available offset that was never delivered, or -1 if there is none.
-     */
+    /** The first available offset that was never delivered, or -1 if there is none. */
     long firstUndelivered() {
         return list.stream()
                 .filter(

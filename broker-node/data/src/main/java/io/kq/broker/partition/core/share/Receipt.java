@@ -16,9 +16,7 @@ public final class Receipt {
 
     private Receipt() {}
 
-    /**
-     * Derives an id that differs between the successive owners of a share partition.
-     */
+    /** Derives an id that differs between the successive owners of a share partition. */
     public static int ownerId(StateOwner owner) {
         return Long.hashCode(owner.stateEpoch() * 1_000_003 + owner.generation())
                 & Integer.MAX_VALUE;

@@ -263,9 +263,7 @@ public final class ShareQueue {
                 offset -> offset >= logStart && !records.unreadable().contains(offset));
     }
 
-    /**
-     * The first offset that can have its first delivery now, or -1 if there is none.
-     */
+    /** The first offset that can have its first delivery now, or -1 if there is none. */
     private long firstNewOffset(ShareRules rules, long room) {
         long admitted = records.deliverable(rules).firstUndelivered();
         if (admitted >= 0 || rules.deferral().looksAhead()) {
@@ -509,9 +507,7 @@ public final class ShareQueue {
         holders.repeat(memberId, Ranges.of(held));
     }
 
-    /**
-     * How many records are locked under inherited locks.
-     */
+    /** How many records are locked under inherited locks. */
     public long inheritedCount() {
         return holders.inherited().keySet().stream()
                 .flatMap(member -> holders.inheritedBy(member).stream())

@@ -50,9 +50,7 @@ public record ShareSnapshot(
         ranges = List.copyOf(ranges);
     }
 
-    /**
-     * Creates a snapshot without parked records.
-     */
+    /** Creates a snapshot without parked records. */
     public ShareSnapshot(long endOffset, int leaderEpoch, List<Range> ranges, ShareTotals totals) {
         this(endOffset, leaderEpoch, ranges, totals, 0, 0, false, Map.of(), Skipped.NONE);
     }
@@ -80,9 +78,7 @@ public record ShareSnapshot(
                 offset, leaderEpoch, List.of(), ShareTotals.ZERO, 0, 0, false, Map.of(), skipped);
     }
 
-    /**
-     * The end of the offsets that the snapshot describes, including skipped ones.
-     */
+    /** The end of the offsets that the snapshot describes, including skipped ones. */
     public long coveredEnd() {
         return Math.max(endOffset, skipped.endOffset());
     }

@@ -20,9 +20,7 @@ public record StateOwner(long stateEpoch, int leaderEpoch, long generation, long
                 || (claimant.stateEpoch == stateEpoch && claimant.leaderEpoch >= leaderEpoch);
     }
 
-    /**
-     * Returns the owner that results when {@code claimant} takes over the state.
-     */
+    /** Returns the owner that results when {@code claimant} takes over the state. */
     public StateOwner claimedBy(StateOwner claimant) {
         return new StateOwner(claimant.stateEpoch, claimant.leaderEpoch, generation + 1, 0);
     }
