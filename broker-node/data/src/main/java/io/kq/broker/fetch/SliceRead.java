@@ -12,10 +12,11 @@ import io.kq.protocol.record.RecordBatchHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a poll for slices read from one partition.
+ * The result of a Kafka fetch for one partition.
  *
- * @param slice whole committed batches, hot or verified; possibly empty. The receiver closes it.
- * @param marks all -1 after a failure
+ * @param slice whole committed batches, either recently appended or CRC-checked; possibly empty.
+ *     The receiver closes it.
+ * @param marks the partition's watermarks; all -1 after a failure
  * @param divergence where the log diverges from what the consumer has read (KIP-320)
  * @param preferredReplica the follower that the consumer is to read from (KIP-392); -1: none
  */

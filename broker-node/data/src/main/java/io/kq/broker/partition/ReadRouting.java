@@ -17,8 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the replica that serves a consumer: the leader, an in-sync follower (rule 43) or, without a
- * controller, one that has survived (rule 44). Any thread; never blocks.
+ * Finds the replica that serves a consumer: the leader, an in-sync follower (KIP-392) or, while no
+ * controller responds, any reachable replica if the consumer accepts stale reads. A replica that
+ * serves in the leader's place is a <em>stand-in</em>. Any thread may call it, and it never blocks.
  */
 public final class ReadRouting {
 
@@ -40,7 +41,7 @@ public final class ReadRouting {
         this.hosted = hosted;
     }
 
-    /** Whether consumers' racks count. Set before any consumer is served. */
+    /** Enables redirects to followers in a consumer's rack. Call it before serving consumers. */
     public void setRackAware(boolean enabled) {
         rackAware = enabled;
     }
@@ -50,9 +51,9 @@ public final class ReadRouting {
     }
 
     /**
-     * Where a read of a partition goes now.
+     * Returns the local replica that serves a read, or else the remote leader.
      *
-     * @param topicId null: any
+     * @param topicId the expected topic id, or null for any
      * @throws RejectedException as {@link PartitionRegistry#route}
      */
     public ReadRoute route(
@@ -86,10 +87,11 @@ public final class ReadRouting {
     }
 
     /**
-     * The same for a consumer that resets its position on any OFFSET_OUT_OF_RANGE: only the leader
-     * judges an offset after a follower's log end.
+     * Routes a read at an offset. An offset after a follower's log end goes to the leader, because
+     * OFFSET_OUT_OF_RANGE from the follower would make the consumer reset its position.
      *
-     * @throws RejectedException also NOT_LEADER, if a direct consumer is to go to another node
+     * @throws RejectedException also NOT_LEADER, if a consumer that follows redirects itself must
+     *     go to another node
      */
     public ReadRoute route(
             String topicName, int index, @Nullable UUID topicId, ReadOptions options, long offset) {
@@ -132,7 +134,7 @@ public final class ReadRouting {
     }
 
     /**
-     * Does nothing unless the consumer has a {@link #preferredReplica}.
+     * Redirects the consumer, by throwing, if it has a {@link #preferredReplica}.
      *
      * @throws RejectedException NOT_LEADER with the metadata replica_id and replica_address
      */
@@ -185,7 +187,7 @@ public final class ReadRouting {
         return here == null ? null : here.standIn().open(source);
     }
 
-    /** The other followers, the ISR first: it knows the most. */
+    /** The other followers. ISR members come first, because they have the most records. */
     private List<Integer> standIns(PartitionImage partition) {
         return Stream.concat(partition.isr().stream(), partition.replicas().stream())
                 .filter(id -> id != nodeId && id != partition.leader())

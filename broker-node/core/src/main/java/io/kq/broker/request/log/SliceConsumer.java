@@ -6,7 +6,7 @@ import io.kq.metadata.image.BrokerImage;
 /**
  * The consumer of a {@link SliceFetch}.
  *
- * @param rack empty: leaders do not send it to followers
+ * @param rack the consumer's rack; if it is empty, leaders do not redirect it to followers
  * @param listener the client listener on which it reaches the brokers
  * @param acceptsFollower whether a follower serves it, whatever its rack
  */
