@@ -12,6 +12,7 @@
     <debezium.version>3.7.1.Final</debezium.version>
     <flink.version>2.2.1</flink.version>
     <flink-kafka.version>5.0.0-2.2</flink-kafka.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <log4j.version>2.25.4</log4j.version>
     <spark.version>4.3.0</spark.version>
     <storm.version>2.8.3</storm.version>
@@ -78,6 +79,7 @@
       <dependencies>
         <dependency><groupId>org.apache.spark</groupId><artifactId>spark-sql_2.13</artifactId><version>${spark.version}</version></dependency>
         <dependency><groupId>org.apache.spark</groupId><artifactId>spark-sql-kafka-0-10_2.13</artifactId><version>${spark.version}</version></dependency>
+        <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-minicluster</artifactId><version>${hadoop.version}</version></dependency>
       </dependencies>
     </profile>
     <profile>
@@ -90,7 +92,6 @@
       <id>iceberg</id>
       <properties>
         <iceberg.version>1.12.0</iceberg.version>
-        <hadoop.version>3.5.0</hadoop.version>
       </properties>
       <dependencies>
         <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-kafka-connect</artifactId><version>${iceberg.version}</version></dependency>

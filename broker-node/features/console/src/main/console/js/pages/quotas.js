@@ -1,4 +1,4 @@
-// Client quotas, one row for each user, client id or pair of them.
+// Client quotas, one row for each user, client id, pair of them, or IP address.
 import { post } from "../api.js";
 import { line } from "../command.js";
 import { ask, field, fields, input, select } from "../dialog.js";
@@ -9,7 +9,7 @@ import { table } from "../table.js";
 import { action, badge, header, muted, refusal, toast } from "../ui.js";
 
 /** @import {App, Page, Values} from "../types.js" */
-/** An absent name matches any client; "" is the default for those without their own. @typedef {{user?: string, clientId?: string}} Entity */
+/** An absent name matches any client; "" is the default for those without their own. @typedef {{user?: string, clientId?: string, ip?: string}} Entity */
 /** @typedef {{entity: Entity, values: Values}} Row */
 
 /** @type {{id: string, name: string, unit: string, whole: boolean, format: (value: number) => string}[]} */
@@ -18,6 +18,7 @@ const QUOTAS = [
   { id: "consumer_byte_rate", name: "Consume", unit: "bytes/s", whole: true, format: bytesPerSecond },
   { id: "request_percentage", name: "Request time", unit: "% of a thread", whole: false, format: (value) => `${value}%` },
   { id: "controller_mutation_rate", name: "Partition changes", unit: "per second", whole: false, format: (value) => `${value}/s` },
+  { id: "connection_creation_rate", name: "Connections", unit: "per second", whole: true, format: (value) => `${value}/s` },
 ];
 
 const SCOPES = [["named", "With this name"], ["default", "Each without its own quota"], ["any", "Not considered"]];
@@ -37,14 +38,17 @@ function rowsOf(quotas) {
 }
 
 /** @param {Entity} entity */
-function describe({ user, clientId }) {
+function describe({ user, clientId, ip }) {
   /** @type {(kind: string, name?: string) => string[]} */
   const part = (kind, name) => (name === undefined ? [] : [name ? `${kind} '${name}'` : `the default ${kind}`]);
-  return [...part("user", user), ...part("client id", clientId)].join(" with ");
+  return [...part("user", user), ...part("client id", clientId), ...part("IP address", ip)].join(" with ");
 }
 
-/** @param {Values} current */
-const quotaFields = (current) => [QUOTAS.slice(0, 2), QUOTAS.slice(2)].map((pair) => fields(pair[0].id, pair.map(({ id, name, unit, whole }) =>
+/**
+ * @param {Values} current
+ * @param {boolean} [ofAddress]
+ */
+const quotaFields = (current, ofAddress) => (ofAddress ? [QUOTAS.slice(4)] : [QUOTAS.slice(0, 2), QUOTAS.slice(2, 4)]).map((pair) => fields(pair[0].id, pair.map(({ id, name, unit, whole }) =>
   field(`${name} (${unit})`, input(id, { type: "number", min: whole ? 1 : 0, step: whole ? 1 : "any", placeholder: "no limit", value: current[id] ?? "" })))));
 
 /**
@@ -81,7 +85,7 @@ function add() {
 }
 
 /** @param {Row} row */
-const edit = (row) => ask({ title: `Quotas of ${describe(row.entity)}`, body: quotaFields(row.values), button: "Save", act: (values) => save(row, values) });
+const edit = (row) => ask({ title: `Quotas of ${describe(row.entity)}`, body: quotaFields(row.values, row.entity.ip !== undefined), button: "Save", act: (values) => save(row, values) });
 
 /** @param {Row} row */
 const remove = (row) => ask({
@@ -106,6 +110,7 @@ export default function quotas(app) {
   const columns = [
     { name: "User", class: "long", of: (row) => row.entity.user ?? "", show: (row) => nameView(row.entity.user) },
     { name: "Client id", class: "long", of: (row) => row.entity.clientId ?? "", show: (row) => nameView(row.entity.clientId) },
+    { name: "IP address", class: "long", of: (row) => row.entity.ip ?? "", show: (row) => nameView(row.entity.ip) },
     ...QUOTAS.map(({ id, name, format }) => ({
       name, number: true, title: id,
       of: (/** @type {Row} */ row) => Number(row.values[id] ?? 0),

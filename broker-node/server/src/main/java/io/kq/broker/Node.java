@@ -102,6 +102,7 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 "settings",
                 followMetadata(settings, NodeRetention.of(config), metadata));
 
+        boot.server().connections().follow(settings, () -> metadata.image().quotas());
         ImageNodeChannels channels = channels(config, boot, addresses, metadata, clock, stop);
 
         String clusterId = boot.identity().clusterId();

@@ -10,6 +10,7 @@ import io.kq.protocol.quota.QuotaEntity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -18,18 +19,29 @@ import picocli.CommandLine.Option;
 final class EntityOptions {
 
     /** What has configs in Kafka and none in kq. */
-    private static final List<String> KAFKA_ONLY =
-            List.of("ips", "client-metrics", "broker-loggers");
+    private static final List<String> KAFKA_ONLY = List.of("client-metrics", "broker-loggers");
 
-    private static final List<String> USERS = List.of("users", "user");
-    private static final List<String> CLIENTS = List.of("clients", "client");
+    private static final Map<String, QuotaChoice.Type> WITH_QUOTAS =
+            Map.of(
+                    "users",
+                    QuotaChoice.Type.USER,
+                    "user",
+                    QuotaChoice.Type.USER,
+                    "clients",
+                    QuotaChoice.Type.CLIENT_ID,
+                    "client",
+                    QuotaChoice.Type.CLIENT_ID,
+                    "ips",
+                    QuotaChoice.Type.IP,
+                    "ip",
+                    QuotaChoice.Type.IP);
 
     @Option(
             names = "--entity-type",
             paramLabel = "TYPE",
             description =
-                    "topics, groups or brokers; for quotas users, clients, or both for one user's"
-                            + " client id.")
+                    "topics, groups or brokers; for quotas ips, users, clients, or both for one"
+                            + " user's client id.")
     List<String> typeNames = new ArrayList<>();
 
     @Option(
@@ -68,22 +80,22 @@ final class EntityOptions {
      * @param defaultFirst whether --entity-default was typed before --entity-name
      */
     Optional<QuotaChoice> quotas(boolean defaultFirst) {
-        List<Boolean> isUser =
+        List<QuotaChoice.Type> types =
                 typeNames.stream()
                         .map(type -> type.toLowerCase(Locale.ROOT))
-                        .filter(type -> USERS.contains(type) || CLIENTS.contains(type))
-                        .map(USERS::contains)
+                        .filter(WITH_QUOTAS::containsKey)
+                        .map(WITH_QUOTAS::get)
                         .toList();
-        if (isUser.isEmpty()) {
+        if (types.isEmpty()) {
             return Optional.empty();
         }
-        if (isUser.size() < typeNames.size() || topic != null || broker != null) {
+        if (types.size() < typeNames.size() || topic != null || broker != null) {
             throw CommandFailure.usage(
                     "quotas and other configs cannot be combined in one command");
         }
         List<String> typed = new ArrayList<>(names);
         defaults.forEach(each -> typed.add(defaultFirst ? 0 : typed.size(), QuotaEntity.DEFAULT));
-        return Optional.of(QuotaChoice.of(isUser, typed));
+        return Optional.of(QuotaChoice.of(types, typed));
     }
 
     ConfigResource.Type type() {
@@ -131,12 +143,12 @@ final class EntityOptions {
                     throw CommandFailure.of(
                                     ErrorCode.UNSUPPORTED,
                                     "kq does not support configs for " + typeName + ".")
-                            .next("--entity-type topics, groups, brokers, users or clients");
+                            .next("--entity-type topics, groups, brokers, users, clients or ips");
                 }
                 throw CommandFailure.usage(
                         "--entity-type: '"
                                 + typeName
-                                + "' is not one of: topics, groups, brokers, users, clients");
+                                + "' is not one of: topics, groups, brokers, users, clients, ips");
             }
         };
     }

@@ -75,6 +75,11 @@ final class QuotaAlteration {
     }
 
     private static String done(QuotaEntity entity) {
+        if (entity.ip().isPresent()) {
+            return entity.ip().get().equals(QuotaEntity.DEFAULT)
+                    ? "Completed updating default config for ips in the cluster."
+                    : "Completed updating config for ip " + entity.ip().get() + ".";
+        }
         boolean ofBoth = entity.user().isPresent() && entity.clientId().isPresent();
         boolean byName =
                 Stream.of(entity.user(), entity.clientId())

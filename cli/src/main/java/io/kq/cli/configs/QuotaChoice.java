@@ -7,18 +7,32 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Whose quotas are meant: a user's, a client id's, or both at once. */
+/** Whose quotas are meant: a user's, a client id's, both at once, or an IP address's. */
 record QuotaChoice(List<Part> parts) {
 
+    enum Type {
+        USER,
+        CLIENT_ID,
+        IP
+    }
+
     /**
-     * One of both.
+     * One type of entity.
      *
      * @param name empty: the default; null: any
      */
-    record Part(boolean isUser, @Nullable String name) {
+    record Part(Type type, @Nullable String name) {
+
+        boolean isUser() {
+            return type == Type.USER;
+        }
 
         Optional<String> of(QuotaEntity entity) {
-            return isUser ? entity.user() : entity.clientId();
+            return switch (type) {
+                case USER -> entity.user();
+                case CLIENT_ID -> entity.clientId();
+                case IP -> entity.ip();
+            };
         }
 
         private boolean fits(QuotaEntity entity) {
@@ -27,26 +41,23 @@ record QuotaChoice(List<Part> parts) {
     }
 
     QuotaChoice {
-        if (parts.size() > 2
-                || parts.stream().map(Part::isUser).distinct().count() < parts.size()) {
+        if ((parts.size() > 1 && parts.stream().anyMatch(part -> part.type() == Type.IP))
+                || parts.stream().map(Part::type).distinct().count() < parts.size()) {
             throw CommandFailure.usage(
-                    "a quota applies to one user, one client id, or one of each");
+                    "a quota applies to one user, one client id, or one of each, or else to one IP"
+                            + " address");
         }
     }
 
-    /**
-     * From Kafka's long form: names belong to types in their order.
-     *
-     * @param isUser for each type that was named
-     */
-    static QuotaChoice of(List<Boolean> isUser, List<String> names) {
-        if (names.size() > isUser.size()) {
+    /** From Kafka's long form: names belong to types in their order. */
+    static QuotaChoice of(List<Type> types, List<String> names) {
+        if (names.size() > types.size()) {
             throw CommandFailure.usage("more entity names than --entity-type options")
                     .next("put an --entity-type before each --entity-name");
         }
         List<Part> parts = new ArrayList<>();
-        for (int i = 0; i < isUser.size(); i++) {
-            parts.add(new Part(isUser.get(i), i < names.size() ? names.get(i) : null));
+        for (int i = 0; i < types.size(); i++) {
+            parts.add(new Part(types.get(i), i < names.size() ? names.get(i) : null));
         }
         return new QuotaChoice(parts);
     }
@@ -68,10 +79,10 @@ record QuotaChoice(List<Part> parts) {
             throw CommandFailure.usage(
                     "--alter requires --entity-name or --entity-default for each entity type");
         }
-        return new QuotaEntity(name(true), name(false));
+        return new QuotaEntity(name(Type.USER), name(Type.CLIENT_ID), name(Type.IP));
     }
 
-    private Optional<String> name(boolean ofUser) {
-        return parts.stream().filter(part -> part.isUser() == ofUser).findFirst().map(Part::name);
+    private Optional<String> name(Type type) {
+        return parts.stream().filter(part -> part.type() == type).findFirst().map(Part::name);
     }
 }

@@ -88,6 +88,12 @@ final class QuotaListing {
     }
 
     private static TextTable table(List<Quota> quotas) {
+        if (quotas.stream().anyMatch(quota -> quota.entity().ip().isPresent())) {
+            TextTable table = new TextTable("IP", "QUOTA", "VALUE");
+            quotas.forEach(
+                    quota -> table.row(cell(quota.entity().ip()), quota.name(), quota.valueText()));
+            return table;
+        }
         boolean bytes = quotas.stream().map(Quota::name).allMatch(QuotaKind::isByteRate);
         TextTable table = new TextTable("USER", "CLIENT-ID", "QUOTA", bytes ? "BYTES/S" : "VALUE");
         quotas.forEach(
@@ -125,6 +131,7 @@ final class QuotaListing {
         json.beginObject();
         json.name("user").value(entity.user().orElse(null));
         json.name("clientId").value(entity.clientId().orElse(null));
+        entity.ip().ifPresent(ip -> json.name("ip").value(ip));
         json.endObject();
     }
 }

@@ -29,20 +29,30 @@ final class QuotaOptions {
     @Option(names = "--client-defaults", description = "The default quota for client ids.")
     boolean eachClientId;
 
+    @Option(
+            names = "--ip",
+            paramLabel = "A",
+            description = "The same as --entity-type ips --entity-name A.")
+    @Nullable String ip;
+
+    @Option(names = "--ip-defaults", description = "The default quota for IP addresses.")
+    boolean eachIp;
+
     /** Empty: none of them was used. */
     Optional<QuotaChoice> choice() {
         List<Part> parts = new ArrayList<>();
-        add(true, user, eachUser, parts);
-        add(false, clientId, eachClientId, parts);
+        add(QuotaChoice.Type.USER, user, eachUser, parts);
+        add(QuotaChoice.Type.CLIENT_ID, clientId, eachClientId, parts);
+        add(QuotaChoice.Type.IP, ip, eachIp, parts);
         return parts.isEmpty() ? Optional.empty() : Optional.of(new QuotaChoice(parts));
     }
 
-    private static void add(boolean isUser, @Nullable String name, boolean each, List<Part> parts) {
+    private static void add(QuotaChoice.Type type, @Nullable String name, boolean each, List<Part> parts) {
         if (name != null) {
-            parts.add(new Part(isUser, name));
+            parts.add(new Part(type, name));
         }
         if (each) {
-            parts.add(new Part(isUser, QuotaEntity.DEFAULT));
+            parts.add(new Part(type, QuotaEntity.DEFAULT));
         }
     }
 }

@@ -88,6 +88,7 @@ record ImportPlan(
 
     private static final String USER = "user";
     private static final String CLIENT_ID = "client-id";
+    private static final String IP = "ip";
 
     static ImportPlan of(KafkaAccess kafka) {
         ImportPlan plan =
@@ -158,8 +159,9 @@ record ImportPlan(
     }
 
     private void add(QuotaKey key, double value) {
-        if (!Set.of(USER, CLIENT_ID).containsAll(key.entity().keySet())) {
-            throw new IllegalArgumentException("kq has quotas only for users and client ids");
+        if (!Set.of(USER, CLIENT_ID, IP).containsAll(key.entity().keySet())) {
+            throw new IllegalArgumentException(
+                    "kq has quotas only for users, client ids and IP addresses");
         }
         if (key.entity().containsValue(Optional.of(QuotaEntity.DEFAULT))) {
             throw new IllegalArgumentException("kq has no quotas for an empty name");
@@ -167,7 +169,7 @@ record ImportPlan(
         if (QuotaKind.find(key.name()).isEmpty()) {
             throw new IllegalArgumentException("kq does not have this quota");
         }
-        QuotaEntity entity = new QuotaEntity(part(key, USER), part(key, CLIENT_ID));
+        QuotaEntity entity = new QuotaEntity(part(key, USER), part(key, CLIENT_ID), part(key, IP));
         requireNo(entity.problem());
         quotas.computeIfAbsent(entity, absent -> new TreeMap<>())
                 .put(key.name(), Optional.of(value));

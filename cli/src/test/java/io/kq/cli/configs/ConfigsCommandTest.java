@@ -194,11 +194,28 @@ class ConfigsCommandTest {
 
     @Test
     void refusesWhatHasNoConfigsInKq() {
-        CommandRun ips = run("configs --describe --entity-type ips --entity-name 10.0.0.7");
-        assertThat(ips.exitCode()).isEqualTo(1);
-        assertThat(ips.err())
-                .startsWith("error: kq does not support configs for ips. [UNSUPPORTED]\n");
+        CommandRun metrics = run("configs --describe --entity-type client-metrics");
+        assertThat(metrics.exitCode()).isEqualTo(1);
+        assertThat(metrics.err())
+                .startsWith(
+                        "error: kq does not support configs for client-metrics. [UNSUPPORTED]\n");
         assertThat(run("configs --describe --entity-type topcs").exitCode()).isEqualTo(2);
+    }
+
+    @Test
+    void altersAndDescribesTheQuotasOfAddresses() {
+        String add = " --add-config connection_creation_rate=";
+        assertThat(run("configs --alter --ip 10.0.0.7" + add + 20).out())
+                .isEqualTo("Completed updating config for ip 10.0.0.7.\n");
+        assertThat(run("configs --alter --entity-type ips --entity-default" + add + 5).out())
+                .isEqualTo("Completed updating default config for ips in the cluster.\n");
+
+        assertThat(run("configs --describe --entity-type ips").out().lines())
+                .containsExactly(
+                        "Quota configs for the default ip are connection_creation_rate=5",
+                        "Quota configs for ip '10.0.0.7' are connection_creation_rate=20");
+        assertThat(run("configs --describe --entity-type clients").out()).isEmpty();
+        assertThat(run("configs --alter --ip 10.0.0.7 --user a" + add + 1).exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -184,12 +184,15 @@ class ClusterImportTest {
                 0,
                 acl(1, ALLOW, "alice", "t"),
                 quota("ip", "10.1.2.3", "connection_creation_rate", 5),
+                quota("ip", "a.example", "connection_creation_rate", 5),
                 quota("client-id", "", "producer_byte_rate", 5),
                 record(10, "User:a", "User:a", (byte) 1, 0.0, 0.0, 0.0, "token"));
-        assertRefused(4, "connection_creation_rate of ip=10.1.2.3");
+        assertRefused(4, "connection_creation_rate of ip=a.example");
 
         assertThat(runImport("--skip-unsupported").err())
-                .contains("ip=10.1.2.3", "no quotas for an empty name", "1 delegation token(s)");
+                .contains("ip=a.example", "no quotas for an empty name", "1 delegation token(s)");
+        assertThat(run("configs --describe --entity-type ips").out())
+                .isEqualTo("Quota configs for ip '10.1.2.3' are connection_creation_rate=5\n");
         assertThat(acls()).hasSize(1);
     }
 

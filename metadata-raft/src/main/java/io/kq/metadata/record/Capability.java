@@ -94,6 +94,8 @@ public enum Capability {
 
     STREAMS_GROUPS(10, "[streams groups](../develop/integrations.md#streams-groups)"),
     OFFSET_RETENTION_TIMES(10, "the retention time of OffsetCommit v2 to v4"),
+    IP_QUOTAS(10, "quotas of IP addresses"),
+    TOPIC_POLICY(10, "`topic.policy.*` as runtime broker settings"),
     RECORDED_JOB_HOLDS(10, "recorded holds on jobs"),
     CONTROLLER_TERMS(10, "the detection of rolled-back metadata"),
     RESTORED_PRODUCERS(10, "the protection of a restored topic's producers"),

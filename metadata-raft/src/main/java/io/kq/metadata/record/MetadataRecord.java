@@ -401,6 +401,9 @@ public sealed interface MetadataRecord {
 
         @Override
         public int readableFrom() {
+            if (entity.ip().isPresent()) {
+                return Capability.IP_QUOTAS.level();
+            }
             return QuotaKind.isByteRate(name)
                     ? Capability.QUOTAS.level()
                     : Capability.REQUEST_QUOTAS.level();

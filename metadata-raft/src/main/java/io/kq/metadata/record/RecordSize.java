@@ -261,6 +261,7 @@ public final class RecordSize {
             return FRAME
                     + record.entity().user().map(RecordSize::text).orElse(0)
                     + record.entity().clientId().map(RecordSize::text).orElse(0)
+                    + record.entity().ip().map(RecordSize::text).orElse(0)
                     + text(record.name())
                     + 2 * NUMBER;
         }

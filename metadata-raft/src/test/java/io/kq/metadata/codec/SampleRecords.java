@@ -148,6 +148,11 @@ final class SampleRecords {
                         new QuotaEntity(Optional.of("a"), Optional.empty()),
                         "request_percentage",
                         Optional.of(0.1)));
+        all.add(
+                new QuotaChanged(
+                        new QuotaEntity(Optional.empty(), Optional.empty(), Optional.of("::1")),
+                        "connection_creation_rate",
+                        Optional.of(5.0)));
         all.add(new AclCreated(acl("g", "alice").withHost("2001:db8:0:0:0:0:0:1")));
         all.add(
                 new QuotaChanged(

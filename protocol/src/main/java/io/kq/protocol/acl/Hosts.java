@@ -5,8 +5,8 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Compares the hosts of ACLs with the addresses of clients. Never resolves a name. */
-final class Hosts {
+/** Compares the hosts of ACLs and limits with the addresses of clients. Never resolves a name. */
+public final class Hosts {
 
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
@@ -21,7 +21,7 @@ final class Hosts {
      * The address as {@link InetAddress#getHostAddress} writes it; empty if {@code host} is not an
      * IP address.
      */
-    static Optional<String> address(String host) {
+    public static Optional<String> address(String host) {
         if (IPV4.matcher(host).matches()) {
             return Optional.of(host);
         }
@@ -40,7 +40,7 @@ final class Hosts {
     }
 
     /** A client's address in the form of {@link #address}. */
-    static String ofClient(String address) {
+    public static String ofClient(String address) {
         return address.endsWith(NO_ZONE)
                 ? address.substring(0, address.length() - NO_ZONE.length())
                 : address;

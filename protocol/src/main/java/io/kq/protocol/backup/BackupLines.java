@@ -285,7 +285,8 @@ final class BackupLines {
         return new Quota(
                 new QuotaEntity(
                         Optional.ofNullable(whose.get(BackupText.USER)),
-                        Optional.ofNullable(whose.get(BackupText.CLIENT))),
+                        Optional.ofNullable(whose.get(BackupText.CLIENT)),
+                        Optional.ofNullable(whose.get(BackupText.IP))),
                 field.get(0),
                 Double.parseDouble(field.get(1)));
     }

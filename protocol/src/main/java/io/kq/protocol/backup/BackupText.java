@@ -49,6 +49,7 @@ public final class BackupText {
     static final String ALL_BROKERS = "all";
     static final String USER = "user";
     static final String CLIENT = "client";
+    static final String IP = "ip";
 
     /** Not "acl" with more fields: older versions would restore such a line for all hosts. */
     static final String EXTENDED_ACL = "extended-acl";
@@ -226,6 +227,7 @@ public final class BackupText {
             List<Object> fields = new ArrayList<>(List.<Object>of(quota.name(), quota.valueText()));
             quota.entity().user().ifPresent(name -> fields.addAll(List.of(USER, name)));
             quota.entity().clientId().ifPresent(name -> fields.addAll(List.of(CLIENT, name)));
+            quota.entity().ip().ifPresent(name -> fields.addAll(List.of(IP, name)));
             line("quota", fields.toArray());
         }
         for (BrokerSetting setting : rules.brokerSettings()) {

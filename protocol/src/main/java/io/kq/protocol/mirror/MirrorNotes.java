@@ -129,7 +129,8 @@ public final class MirrorNotes {
         String user = entity.user().map(one -> quotaPart("user-principal", one)).orElse("");
         String client = entity.clientId().map(one -> quotaPart("client-id", one)).orElse("");
         String separator = user.isEmpty() || client.isEmpty() ? "" : ", ";
-        return entry(Kind.QUOTA, "The quota " + name + " of " + user + separator + client);
+        String ip = entity.ip().map(one -> quotaPart("ip", one)).orElse("");
+        return entry(Kind.QUOTA, "The quota " + name + " of " + user + separator + client + ip);
     }
 
     /** The group's config follows the source. */

@@ -1,16 +1,20 @@
 package io.kq.protocol.quota;
 
+import io.kq.protocol.acl.Hosts;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The clients that a quota applies to: a user, a client id, or a user's client id. In place of a
- * name, {@link #DEFAULT} stands for every user or client id that has no quota of its own.
+ * The clients that a quota applies to: a user, a client id, a user's client id, or an IP address.
+ * In place of a name, {@link #DEFAULT} stands for each one that has no quota of its own.
  *
  * @param user a principal's name, without its type; if empty, any user
  * @param clientId a {@code client.id}; if empty, any client id
+ * @param ip an IP address, which excludes the other two
  */
-public record QuotaEntity(Optional<String> user, Optional<String> clientId)
+public record QuotaEntity(Optional<String> user, Optional<String> clientId, Optional<String> ip)
         implements Comparable<QuotaEntity> {
 
     /** The name of the default entity. */
@@ -26,10 +30,19 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
 
     private static final Comparator<QuotaEntity> ORDER =
             Comparator.comparing(QuotaEntity::user, PART)
-                    .thenComparing(QuotaEntity::clientId, PART);
+                    .thenComparing(QuotaEntity::clientId, PART)
+                    .thenComparing(QuotaEntity::ip, PART);
+
+    /** An entity without an IP address. */
+    public QuotaEntity(Optional<String> user, Optional<String> clientId) {
+        this(user, clientId, Optional.empty());
+    }
 
     /** Returns a human-readable reason why this entity is invalid, or empty if it is valid. */
     public Optional<String> problem() {
+        if (ip.isPresent()) {
+            return problem("host", ip.get()).or(this::ipProblem);
+        }
         if (user.isEmpty() && clientId.isEmpty()) {
             return Optional.of("a quota must apply to a user, a client id, or both");
         }
@@ -46,6 +59,14 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
                 : Optional.empty();
     }
 
+    private Optional<String> ipProblem() {
+        if (user.isPresent() || clientId.isPresent()) {
+            return Optional.of("a quota of an IP address cannot also name a user or client id");
+        }
+        return ip.filter(host -> !host.equals(DEFAULT) && Hosts.address(host).isEmpty())
+                .map(host -> "'" + host + "' is not an IP address; host names are not resolved");
+    }
+
     @Override
     public int compareTo(QuotaEntity other) {
         return ORDER.compare(this, other);
@@ -57,9 +78,12 @@ public record QuotaEntity(Optional<String> user, Optional<String> clientId)
      */
     @Override
     public String toString() {
-        String ofUser = user.map(name -> words("user-principal", name)).orElse("");
-        String ofClient = clientId.map(name -> words("client-id", name)).orElse("");
-        return ofUser + (ofUser.isEmpty() || ofClient.isEmpty() ? "" : ", ") + ofClient;
+        return Stream.of(
+                        user.map(name -> words("user-principal", name)),
+                        clientId.map(name -> words("client-id", name)),
+                        ip.map(name -> words("ip", name)))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
     }
 
     private static String words(String what, String name) {

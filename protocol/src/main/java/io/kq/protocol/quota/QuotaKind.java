@@ -14,7 +14,10 @@ public enum QuotaKind {
     /** The time that network threads spend on the client's requests (KIP-124). */
     REQUEST_PERCENTAGE("request_percentage", "percent of one thread"),
     /** Partitions that the client creates or deletes (KIP-599). */
-    CONTROLLER_MUTATION_RATE("controller_mutation_rate", "partitions per second");
+    CONTROLLER_MUTATION_RATE("controller_mutation_rate", "partitions per second"),
+
+    /** New connections from one IP address (KIP-612). Only such an entity has it, and no other. */
+    CONNECTION_CREATION_RATE("connection_creation_rate", "connections per second");
 
     private final String key;
     private final String unit;

@@ -16,6 +16,7 @@ public final class QuotaCodec {
         io.kq.v1.QuotaEntity.Builder proto = io.kq.v1.QuotaEntity.newBuilder();
         entity.user().ifPresent(proto::setUser);
         entity.clientId().ifPresent(proto::setClientId);
+        entity.ip().ifPresent(proto::setIp);
         return proto.build();
     }
 
@@ -23,7 +24,8 @@ public final class QuotaCodec {
     public static QuotaEntity fromProto(io.kq.v1.QuotaEntity entity) {
         return new QuotaEntity(
                 entity.hasUser() ? Optional.of(entity.getUser()) : Optional.empty(),
-                entity.hasClientId() ? Optional.of(entity.getClientId()) : Optional.empty());
+                entity.hasClientId() ? Optional.of(entity.getClientId()) : Optional.empty(),
+                entity.hasIp() ? Optional.of(entity.getIp()) : Optional.empty());
     }
 
     public static io.kq.v1.Quota toProto(Quota quota) {

@@ -60,7 +60,14 @@ class BackupFileTest {
                                     new Quota(
                                             new QuotaEntity(Optional.of(""), Optional.of("app")),
                                             "producer_byte_rate",
-                                            1_048_576)),
+                                            1_048_576),
+                                    new Quota(
+                                            new QuotaEntity(
+                                                    Optional.empty(),
+                                                    Optional.empty(),
+                                                    Optional.of("::1")),
+                                            "connection_creation_rate",
+                                            5)),
                             List.of(
                                     new BrokerSetting(BrokerSetting.ALL, "logging.level", "info"),
                                     new BrokerSetting(2, "logging.level", "debug"))),

@@ -4,6 +4,7 @@ import io.kq.metadata.decision.BrokerCapacity;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.runtime.heap.HeapShare;
 import io.kq.runtime.heap.MemoryPlan;
+import java.util.Optional;
 
 /** Settings of how much clients may take of a node; part of {@link KeyCatalog#ALL}. */
 public final class BoundKeys {
@@ -21,10 +22,28 @@ public final class BoundKeys {
     public static final ConfigKey<Integer> MAX_CONNECTIONS_PER_IP =
             ConfigKey.absent(
                     "max.connections.per.ip",
-                    ConfigType.integer(1, 1_000_000),
+                    ConfigType.integer(0, 1_000_000),
                     "half of `max.connections`",
                     "The maximum number of client connections from one IP address. Clients behind"
-                            + " one gateway or proxy share this limit.");
+                            + " one gateway or proxy share this limit. 0 admits only the hosts of"
+                            + " `max.connections.per.ip.overrides`, and cannot be set at runtime.");
+
+    public static final ConfigKey<HostLimits> MAX_CONNECTIONS_PER_IP_OVERRIDES =
+            ConfigKey.absent(
+                    "max.connections.per.ip.overrides",
+                    new ConfigType<>("host:count, ...", "", HostLimits::parse),
+                    "none",
+                    "Replaces `max.connections.per.ip` for these hosts. Names are resolved when the"
+                            + " node starts, so a change at runtime takes only IP addresses.");
+
+    public static final ConfigKey<Integer> MAX_CONNECTION_CREATION_RATE =
+            ConfigKey.absent(
+                    "max.connection.creation.rate",
+                    ConfigType.integer(0, Integer.MAX_VALUE),
+                    "no limit",
+                    "The client connections that this node accepts per second. Further ones wait."
+                            + " It can be changed at runtime. A listener's own value is a further"
+                            + " limit, and needs a restart.");
 
     public static final ConfigKey<Integer> MAX_BROKER_PARTITIONS =
             ConfigKey.absent(
@@ -81,6 +100,37 @@ public final class BoundKeys {
         return new BrokerCapacity(
                 settings.find(MAX_BROKER_PARTITIONS).orElse(byHeap.replicasMax()),
                 settings.find(MAX_PARTITIONS).orElse(byHeap.partitionsMax()));
+    }
+
+    /** Why the node would reject every client; empty if it would not. */
+    static Optional<String> conflict(Settings settings) {
+        return settings.find(MAX_CONNECTIONS_PER_IP)
+                .filter(
+                        max ->
+                                max == 0
+                                        && settings.find(MAX_CONNECTIONS_PER_IP_OVERRIDES)
+                                                .isEmpty())
+                .map(
+                        max ->
+                                "max.connections.per.ip=0 rejects every client, because"
+                                        + " max.connections.per.ip.overrides is not set");
+    }
+
+    /** Why a valid value cannot be set at runtime, as the end of a sentence; empty if it can. */
+    static Optional<String> runtimeProblem(ConfigKey<?> key, Object value) {
+        if (key.equals(MAX_CONNECTIONS_PER_IP) && value.equals(0)) {
+            return Optional.of(
+                    "could lock out the clients that would undo it, so set it in kq.properties");
+        }
+        return value instanceof HostLimits limits
+                ? limits.names().stream()
+                        .findFirst()
+                        .map(
+                                name ->
+                                        "has the host name "
+                                                + name
+                                                + ", and a running node takes only IP addresses")
+                : Optional.empty();
     }
 
     private BoundKeys() {}

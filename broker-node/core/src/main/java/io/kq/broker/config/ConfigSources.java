@@ -321,6 +321,11 @@ public final class ConfigSources {
                 throw StartRefusedException.config(
                         "INVALID_CONFIG", conflict.get(), "lower the first or raise the second");
             }
+            Optional<String> lockout = BoundKeys.conflict(settings);
+            if (lockout.isPresent()) {
+                throw StartRefusedException.config(
+                        "INVALID_CONFIG", lockout.get(), "raise the first or set the second");
+            }
             return settings;
         }
 

@@ -72,7 +72,7 @@ public final class LiveChange {
         // Only a new change is refused for its unit: a stored one keeps its meaning.
         String wrong = SettingDoubts.ofUnit(key, text).map("is ambiguous: "::concat).orElse("");
         try {
-            Object ignored = key.type().parser().apply(text);
+            wrong = BoundKeys.runtimeProblem(key, key.type().parser().apply(text)).orElse(wrong);
         } catch (IllegalArgumentException e) {
             wrong = String.valueOf(e.getMessage());
         }

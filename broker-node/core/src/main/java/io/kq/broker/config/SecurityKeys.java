@@ -180,7 +180,11 @@ public final class SecurityKeys {
 
     /** The settings that can also be given {@linkplain ConfigKey#forListener for one listener}. */
     static final List<ConfigKey<?>> PER_LISTENER =
-            Stream.of(OF_TLS, List.of(SASL_MECHANISMS, MAX_REAUTH), KerberosKeys.OF_LISTENER)
+            Stream.of(
+                            OF_TLS,
+                            List.of(SASL_MECHANISMS, MAX_REAUTH),
+                            KerberosKeys.OF_LISTENER,
+                            List.of(BoundKeys.MAX_CONNECTION_CREATION_RATE))
                     .<ConfigKey<?>>flatMap(List::stream)
                     .toList();
 

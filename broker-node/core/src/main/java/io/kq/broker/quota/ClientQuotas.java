@@ -92,7 +92,7 @@ public final class ClientQuotas {
     private static Duration burst(QuotaKind kind) {
         return switch (kind) {
             case PRODUCER_BYTE_RATE, CONSUMER_BYTE_RATE -> Duration.ofSeconds(1);
-            case REQUEST_PERCENTAGE -> Duration.ofSeconds(10);
+            case REQUEST_PERCENTAGE, CONNECTION_CREATION_RATE -> Duration.ofSeconds(10);
             case CONTROLLER_MUTATION_RATE -> Duration.ofSeconds(11);
         };
     }

@@ -84,6 +84,33 @@ class SecurityTranslationTest {
     }
 
     @Test
+    void connectionLimitsKeepTheirNames() throws IOException {
+        List<String> limits =
+                List.of(
+                        "max.connections.per.ip=0",
+                        "max.connections.per.ip.overrides=10.0.0.1:5, [::1]:7",
+                        "max.connection.creation.rate=100",
+                        "listener.name.out.max.connection.creation.rate=5");
+        String ofController = "\nlistener.name.controller.max.connection.creation.rate=1";
+
+        assertThat(accepted(SASL + String.join("\n", limits) + ofController))
+                .containsAll(limits)
+                .doesNotContain(ofController.strip());
+        assertThat(
+                        accepted(
+                                """
+                                listeners=CLIENT://127.0.0.1:9092
+                                listener.security.protocol.map=CLIENT:PLAINTEXT
+                                listener.name.client.max.connection.creation.rate=5
+                                """))
+                .contains("listener.name.kafka_client.max.connection.creation.rate=5");
+        String plain = "listener.name.plaintext.max.connection.creation.rate=5";
+        assertThat(accepted("listeners=PLAINTEXT://127.0.0.1:9092\n" + plain)).contains(plain);
+        assertThatThrownBy(() -> accepted(SASL + limits.get(0)))
+                .hasMessageContaining("rejects every client");
+    }
+
+    @Test
     void secretsAreNamedButNotCopied() throws IOException {
         String text =
                 SASL
@@ -145,9 +172,7 @@ class SecurityTranslationTest {
                     ssl.cipher.suites=TLS_RSA_WITH_AES_256_CBC_SHA | cipher suites
                     ssl.enabled.protocols=TLSv1.1 | neither
                     listener.name.out.ssl.keystore.location= | it is empty
-                    max.connections.per.ip.overrides=10.0.0.1:0 | one limit for all addresses
                     listener.name.out.max.connections=5 | one limit for all listeners
-                    listener.name.out.max.connection.creation.rate=5 | their rate
                     connection.failed.authentication.delay.ms=5000 | stricter
                     super.users=User:a,User:b | one name
                     super.users=User:José | Kafka reads another value

@@ -66,7 +66,7 @@ class TranslationSimulationTest {
             List.of(
                     "principal.builder.class=x.Y",
                     "alter.config.policy.class.name=x.Y",
-                    "max.connections.per.ip.overrides=a:0",
+                    "client.quota.callback.class=x.Y",
                     "vendor.acl.mode=${env:MODE}",
                     "vendor.${x}.password=" + SECRET);
 

@@ -15,7 +15,6 @@ import io.kq.runtime.Threads;
 import io.kq.runtime.work.LoopDelays;
 import io.netty.channel.EventLoopGroup;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,18 +36,6 @@ public final class EventLoops implements AutoCloseable {
 
     /** How often replaced certificates are looked for. */
     private static final int CERTIFICATES_SECONDS = 10;
-
-    /** The node port has no connection limits. */
-    private static final ConnectionGate ADMIT_ALL =
-            new ConnectionGate() {
-                @Override
-                public Optional<String> admit(SocketAddress from) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public void closed(SocketAddress from) {}
-            };
 
     private final EventLoopGroup accept;
     private final EventLoopGroup work;
@@ -126,7 +113,7 @@ public final class EventLoops implements AutoCloseable {
             ConnectionGate gate,
             Optional<OtherProtocol> other) {
         return TunedTransport.guarded(
-                clientCutoff.install(bounded(address, work), accept),
+                clientCutoff.install(bounded(address, work), accept, gate),
                 gate,
                 clients(listener),
                 ports.client(listener).map(own -> own::context),
@@ -155,7 +142,10 @@ public final class EventLoops implements AutoCloseable {
         return tls.map(
                         t ->
                                 TunedTransport.guarded(
-                                        server, ADMIT_ALL, t.nodes(), Optional.of(t::forNodes)))
+                                        server,
+                                        ConnectionGate.ADMIT_ALL,
+                                        t.nodes(),
+                                        Optional.of(t::forNodes)))
                 .orElse(server);
     }
 

@@ -22,6 +22,10 @@ final class ConnectionMetrics {
                 "kq_connections_refused_total",
                 "Connections rejected by max.connections and related limits",
                 connections::refusedCount);
+        meters.counter(
+                "kq_connections_delayed_total",
+                "Connections delayed by max.connection.creation.rate",
+                connections::delayedCount);
     }
 
     static void register(

@@ -55,7 +55,9 @@ final class TrafficMetrics {
     private static Map<Labels, Durations.Counts> pauses(LogTraffic traffic) {
         Map<Labels, Durations.Counts> rows = new HashMap<>();
         for (QuotaKind quota : QuotaKind.values()) {
-            rows.put(Labels.of("quota", quota.key()), traffic.pauses(quota));
+            if (quota != QuotaKind.CONNECTION_CREATION_RATE) {
+                rows.put(Labels.of("quota", quota.key()), traffic.pauses(quota));
+            }
         }
         return rows;
     }

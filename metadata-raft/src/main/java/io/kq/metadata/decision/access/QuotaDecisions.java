@@ -31,6 +31,9 @@ public final class QuotaDecisions {
                                     .with("field", "entity");
                         });
         operation.changes().forEach(QuotaDecisions::check);
+        operation
+                .changes()
+                .forEach((name, value) -> value.ifPresent(any -> checkEntity(name, entity)));
         Map<String, Double> now = image.quotas().of(entity);
         List<MetadataRecord> records = new ArrayList<>();
         operation
@@ -62,12 +65,33 @@ public final class QuotaDecisions {
         if (QuotaKind.isByteRate(name)) {
             require(Quota.isWhole(value), kind, value, "a whole number of " + kind.unit());
             require(value >= 1, kind, value, "at least 1 byte per second");
+        } else if (kind == QuotaKind.CONNECTION_CREATION_RATE) {
+            require(
+                    Quota.isWhole(value) && value >= 1 && value <= Integer.MAX_VALUE,
+                    kind,
+                    value,
+                    "a whole number from 1 to " + Integer.MAX_VALUE);
         } else {
             require(
                     value > 0 && Double.isFinite(value),
                     kind,
                     value,
                     "a number greater than 0, in " + kind.unit());
+        }
+    }
+
+    private static void checkEntity(String name, QuotaEntity entity) {
+        String ofAddresses = QuotaKind.CONNECTION_CREATION_RATE.key();
+        if (name.equals(ofAddresses) != entity.ip().isPresent()) {
+            throw new RejectedException(
+                            ErrorCode.INVALID_CONFIG,
+                            name
+                                    + " is not a quota of "
+                                    + entity
+                                    + ": IP addresses have only "
+                                    + ofAddresses
+                                    + ", and nothing else has it.")
+                    .with("name", name);
         }
     }
 

@@ -22,14 +22,19 @@ public final class ConnectionCutoff {
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
     private volatile boolean cut;
 
-    /** Covers a server that accepts on {@code acceptors}, which must serve no connections. */
-    public NettyServerBuilder install(NettyServerBuilder server, EventLoopGroup acceptors) {
+    /**
+     * Covers a server that accepts on {@code acceptors}, which must serve no connections.
+     *
+     * @param gate sets the rate at which it accepts
+     */
+    public NettyServerBuilder install(
+            NettyServerBuilder server, EventLoopGroup acceptors, ConnectionGate gate) {
         ChannelFactory<ServerChannel> plain =
                 new ReflectiveChannelFactory<>(TunedTransport.serverChannelType(acceptors));
         return server.channelFactory(
                 () -> {
                     ServerChannel listener = plain.newChannel();
-                    listener.pipeline().addLast(new Acceptor());
+                    listener.pipeline().addLast(new AcceptPacer(gate), new Acceptor());
                     return listener;
                 });
     }

@@ -59,7 +59,13 @@ final class Doorkeeper extends ChannelInboundHandlerAdapter {
         Optional<String> reason = gate.admit(from);
         if (reason.isPresent()) {
             refused = true;
-            refuse(ctx, reason.get());
+            long delayNanos = gate.rejectionDelayNanos(from);
+            if (delayNanos == 0) {
+                refuse(ctx, reason.get());
+            } else {
+                Runnable later = () -> refuse(ctx, reason.get());
+                var unused = ctx.executor().schedule(later, delayNanos, TimeUnit.NANOSECONDS);
+            }
         } else {
             var unused = connection.closeFuture().addListener(closed -> gate.closed(from));
             open.add(connection);

@@ -28,7 +28,7 @@ class ConnectionCutoffIT {
         NettyServerBuilder builder =
                 TunedTransport.server(NettyServerBuilder.forAddress(anyPort), worker)
                         .bossEventLoopGroup(acceptor);
-        Server server = cutoff.install(builder, acceptor).build().start();
+        Server server = cutoff.install(builder, acceptor, ConnectionGate.ADMIT_ALL).build().start();
         CompletableFuture<Void> disk = new CompletableFuture<>();
         try (Socket established = connect(server)) {
             assertThat(established.getInputStream().read()).isNotNegative();

@@ -4,6 +4,7 @@ import io.kq.runtime.text.Property;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,7 @@ final class AccessTranslation {
     private static final String SUPER_USERS = "super.users";
     private static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
     private static final String LOGIN_DELAY = "connection.failed.authentication.delay.ms";
+    private static final String CREATION_RATE = "max.connection.creation.rate";
     private static final String LOGIN_SIZE = "sasl.server.max.receive.size";
 
     static final Set<String> KEYS = Set.of(AUTHORIZER, LOGIN_DELAY, LOGIN_SIZE);
@@ -85,6 +87,28 @@ final class AccessTranslation {
                 draft.refuse(line, "kq has one limit for all listeners, max.connections");
             }
         }
+        listenerRates();
+    }
+
+    /** A node may have another name for the listener, or none if it serves no clients. */
+    private void listenerRates() {
+        KafkaListeners listeners = new KafkaListeners(file);
+        for (KafkaListener listener : listeners.clients()) {
+            Property line = file.findOwn(listener, CREATION_RATE).orElse(null);
+            if (line == null) {
+                continue;
+            }
+            draft.set(line, listener.keyFor(line), KafkaFile.value(line));
+            // Without security, nothing else has named the default listener.
+            if (listeners.main().equals(Optional.of(listener.kafkaName()))) {
+                draft.set(line, "default.listener.name", listener.name());
+            }
+        }
+        draft.noteRest(
+                file.linesOf(Set.of(CREATION_RATE)).stream()
+                        .filter(line -> !line.key().equals(CREATION_RATE))
+                        .toList(),
+                "no client listener has this name, and connections between nodes have no limit");
     }
 
     private static long number(Property line, long otherwise) {

@@ -96,13 +96,6 @@ final class SecuritySettings {
                                     + " them SCRAM users",
                             "delegation.token.master.key delegation.token.secret.key"),
                     group(
-                            "kq has one limit for all addresses, max.connections.per.ip. Restrict"
-                                    + " addresses with a firewall or with host ACLs",
-                            "max.connections.per.ip.overrides"),
-                    group(
-                            "kq limits the number of connections, but not their rate",
-                            "max.connection.creation.rate"),
-                    group(
                             "kq stores default quotas in the cluster. Set them with kq configs"
                                     + " --alter --client-defaults",
                             "quota.consumer.default quota.producer.default"));
@@ -122,8 +115,6 @@ final class SecuritySettings {
                     JVM_ALGORITHMS,
                     "ssl.trustmanager.algorithm",
                     JVM_ALGORITHMS,
-                    "max.connection.creation.rate",
-                    Set.of(String.valueOf(Integer.MAX_VALUE)),
                     "quota.consumer.default",
                     Set.of(String.valueOf(Long.MAX_VALUE)),
                     "quota.producer.default",

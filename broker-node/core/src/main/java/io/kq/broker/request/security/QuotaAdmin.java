@@ -9,6 +9,7 @@ import io.kq.broker.request.admin.MetadataChanges;
 import io.kq.metadata.MetadataSource;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
 import io.kq.metadata.decision.access.QuotaDecisions;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -59,8 +60,21 @@ public final class QuotaAdmin {
                         List.of(Resource.CLUSTER),
                         () -> detail(operation),
                         operation.validateOnly());
-        return context.audited(
-                change, () -> changes.submit(context, requestId, forController(operation)));
+        return context.audited(change, () -> submit(context, requestId, operation));
+    }
+
+    private CompletableFuture<Applied<Integer>> submit(
+            RequestContext context, UUID requestId, AlterQuotas operation) {
+        MetadataImage image = metadata.image();
+        int version = image.cluster().metadataVersion();
+        // An older controller would not see the address.
+        if (operation.entity().ip().isPresent() && !Capability.IP_QUOTAS.isSupportedAt(version)) {
+            if (operation.changes().values().stream().anyMatch(Optional::isPresent)) {
+                Capability.IP_QUOTAS.require(version, "A quota of an IP address");
+            }
+            return CompletableFuture.completedFuture(new Applied<>(0, image.index()));
+        }
+        return changes.submit(context, requestId, forController(operation));
     }
 
     /** Until the upgrade is finished, the controller may know only byte rates. */

@@ -340,7 +340,8 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
             QuotaEntity entity =
                     new QuotaEntity(
                             name(names, ClientQuotaEntity.USER),
-                            name(names, ClientQuotaEntity.CLIENT_ID));
+                            name(names, ClientQuotaEntity.CLIENT_ID),
+                            name(names, ClientQuotaEntity.IP));
             entry.getValue()
                     .forEach(
                             (key, value) -> {

@@ -120,7 +120,7 @@ public final class NodeServer implements AutoCloseable {
 
     private Server startForClients(String name, Listener listener, EventLoops loops, Clock clock) {
         NettyServerBuilder builder =
-                loops.server(name, listener.socketAddress(), connections, kafka.on(name))
+                loops.server(name, listener.socketAddress(), connections.on(name), kafka.on(name))
                         .addTransportFilter(new LoginPatience())
                         .addTransportFilter(new AcceptingListener(name))
                         .addStreamTracerFactory(

@@ -69,9 +69,6 @@ record AlterClientQuotasHandler(SecurityAdmin admin)
             Set<QuotaEntity> seen) {
         AlterQuotas operation;
         try {
-            if (removesIpQuotas(entry)) {
-                return CompletableFuture.completedFuture(Outcome.OK);
-            }
             QuotaEntity entity = entity(entry.entity());
             if (!seen.add(entity)) {
                 throw invalid("The entity is specified twice.");
@@ -98,9 +95,6 @@ record AlterClientQuotasHandler(SecurityAdmin admin)
         Map<QuotaEntityType, String> names = new EnumMap<>(QuotaEntityType.class);
         for (EntityData part : parts) {
             QuotaEntityType type = QuotaEntityType.named(part.entityType());
-            if (type == QuotaEntityType.IP) {
-                throw invalid("kq does not support quotas for IP addresses.");
-            }
             if (QuotaEntity.DEFAULT.equals(part.entityName())) {
                 throw invalid("An entity's name must not be empty.");
             }
@@ -111,14 +105,8 @@ record AlterClientQuotasHandler(SecurityAdmin admin)
         }
         return new QuotaEntity(
                 Optional.ofNullable(names.get(QuotaEntityType.USER)),
-                Optional.ofNullable(names.get(QuotaEntityType.CLIENT_ID)));
-    }
-
-    /** No IP address has a quota, so there is nothing to do. */
-    private static boolean removesIpQuotas(EntryData entry) {
-        return entry.entity().size() == 1
-                && QuotaEntityType.named(entry.entity().get(0).entityType()) == QuotaEntityType.IP
-                && entry.ops().stream().allMatch(OpData::remove);
+                Optional.ofNullable(names.get(QuotaEntityType.CLIENT_ID)),
+                Optional.ofNullable(names.get(QuotaEntityType.IP)));
     }
 
     private static AlterClientQuotasResponseData.EntryData result(

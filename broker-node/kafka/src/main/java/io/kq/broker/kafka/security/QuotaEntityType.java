@@ -10,7 +10,6 @@ import java.util.Optional;
 enum QuotaEntityType {
     USER("user"),
     CLIENT_ID("client-id"),
-    /** kq has no quotas of this type, but tools ask for them. */
     IP("ip");
 
     private final String wireName;
@@ -32,7 +31,8 @@ enum QuotaEntityType {
                         () ->
                                 new RejectedException(
                                         ErrorCode.INVALID_ARGUMENT,
-                                        "A quota entity's type must be 'user' or 'client-id'."));
+                                        "A quota entity's type must be 'user', 'client-id' or"
+                                                + " 'ip'."));
     }
 
     String wireName() {
@@ -44,7 +44,7 @@ enum QuotaEntityType {
         return switch (this) {
             case USER -> entity.user();
             case CLIENT_ID -> entity.clientId();
-            case IP -> Optional.empty();
+            case IP -> entity.ip();
         };
     }
 

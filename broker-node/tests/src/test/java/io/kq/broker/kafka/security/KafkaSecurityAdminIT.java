@@ -253,8 +253,11 @@ class KafkaSecurityAdminIT {
         "user, x, producer_byte_rate, Infinity, whole number",
         "user, x, producer_byte_rate, 0, at least 1",
         "user, '', producer_byte_rate, 1, must not be empty",
-        "ip, 10.0.0.1, connection_creation_rate, 1, IP addresses",
-        "team, x, producer_byte_rate, 1, must be 'user' or"
+        "ip, a.example, connection_creation_rate, 1, not an IP address",
+        "ip, 10.0.0.1, connection_creation_rate, 1.5, whole number",
+        "ip, 10.0.0.1, producer_byte_rate, 1, IP addresses have only",
+        "user, x, connection_creation_rate, 1, IP addresses have only",
+        "team, x, producer_byte_rate, 1, must be 'user'"
     })
     void anInvalidQuotaNamesItsCause(
             String type, String name, String key, double value, String cause) {
