@@ -134,7 +134,7 @@ final class KafkaOptions {
                 rewrite("--entity-type=groups --entity-name", "--group");
                 rewrite("--entity-type=brokers --entity-default", "--broker-defaults");
                 refuse("change the broker setting logging.level", "--broker-logger");
-                
+
                 refuse("collect metrics from the clients themselves", "--client-metrics");
                 refuse(WITHOUT_ZOOKEEPER, "--zk-tls-config-file");
                 drop("--force");

@@ -62,6 +62,10 @@ public enum ErrorCode {
             Status.FAILED_PRECONDITION,
             "The request would exceed a cluster limit. The message names the limit and how to raise"
                     + " it."),
+    POLICY_VIOLATION(
+            Retry.NEVER,
+            Status.FAILED_PRECONDITION,
+            "The topic would break a rule of the cluster. The message names the rule's setting."),
     UNSUPPORTED(Retry.NEVER, Status.UNIMPLEMENTED, "This version does not support the operation."),
     NOT_LEADER(
             Retry.REFRESH_METADATA,

@@ -47,7 +47,8 @@ final class QuotaOptions {
         return parts.isEmpty() ? Optional.empty() : Optional.of(new QuotaChoice(parts));
     }
 
-    private static void add(QuotaChoice.Type type, @Nullable String name, boolean each, List<Part> parts) {
+    private static void add(
+            QuotaChoice.Type type, @Nullable String name, boolean each, List<Part> parts) {
         if (name != null) {
             parts.add(new Part(type, name));
         }

@@ -96,6 +96,9 @@ final class ConfigLevels {
         if (key.equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key())) {
             Capability.DYNAMIC_DECOMPRESSION_LIMIT.require(image.cluster().metadataVersion(), key);
         }
+        if (key.startsWith("topic.policy.")) {
+            Capability.TOPIC_POLICY.require(image.cluster().metadataVersion(), key);
+        }
         if (key.equals(TierMode.BACKUP_SETTING)) {
             Capability.CONTINUOUS_BACKUP.require(image.cluster().metadataVersion(), key);
         }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Creates, grows and protects the topics that only nodes write to. Pure. */
-final class InternalTopics {
+public final class InternalTopics {
 
     private static final int DEFAULT_REPLICAS = 3;
 
@@ -49,7 +49,7 @@ final class InternalTopics {
 
     private InternalTopics() {}
 
-    static boolean isNamed(String name) {
+    public static boolean isNamed(String name) {
         return NAMES.contains(name);
     }
 

@@ -1,5 +1,8 @@
 package io.kq.broker.config;
 
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+
 /** Settings of topic administration; part of {@link KeyCatalog#ALL}. */
 public final class TopicKeys {
 
@@ -32,6 +35,41 @@ public final class TopicKeys {
                                 + " can be set only for all brokers. It has no effect below"
                                 + " `metadata.version` 3.")
                     .asClusterWide();
+
+    public static final ConfigKey<Integer> POLICY_MIN_REPLICAS =
+            ConfigKey.absent(
+                    "topic.policy.min.replicas",
+                    ConfigType.integer(1, 100),
+                    "no rule",
+                    "The lowest replication factor that a client may give a topic. See [rules for"
+                            + " topics](../develop/topics.md#rules-for-topics).");
+
+    public static final ConfigKey<Integer> POLICY_MAX_PARTITIONS =
+            ConfigKey.absent(
+                    "topic.policy.max.partitions",
+                    ConfigType.integer(1, 100_000_000),
+                    "no rule",
+                    "The most partitions that a client may give a topic.");
+
+    public static final ConfigKey<Pattern> POLICY_NAME_PATTERN =
+            ConfigKey.absent(
+                    "topic.policy.name.pattern",
+                    new ConfigType<>("regular expression", "", TopicKeys::pattern),
+                    "no rule",
+                    "An RE2 expression that the whole name of a client's new topic must match.");
+
+    /** RE2 takes linear time, whatever name a client chooses. */
+    private static Pattern pattern(String text) {
+        if (text.isEmpty()) {
+            throw new IllegalArgumentException("matches no name");
+        }
+        try {
+            return Pattern.compile(text);
+        } catch (PatternSyntaxException e) {
+            throw new IllegalArgumentException(
+                    "is not an RE2 expression (" + e.getDescription() + ")", e);
+        }
+    }
 
     private TopicKeys() {}
 }

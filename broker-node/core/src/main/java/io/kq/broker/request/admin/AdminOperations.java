@@ -56,7 +56,13 @@ public record AdminOperations(
                 changes,
                 catalog,
                 creator,
-                new TopicAdmin(host.metadata(), changes, lastUploads, kept, deletionEnabled),
+                new TopicAdmin(
+                        host.metadata(),
+                        changes,
+                        host.settings(),
+                        lastUploads,
+                        kept,
+                        deletionEnabled),
                 new DeletedTopicAdmin(
                         host.metadata(),
                         changes,
@@ -64,7 +70,7 @@ public record AdminOperations(
                         RestoreAccess.of(host.settings().started()),
                         deletionEnabled),
                 new ConfigAdmin(host, changes, catalog, brokers, ends),
-                new PartitionAdmin(host.metadata(), changes),
+                new PartitionAdmin(host.metadata(), changes, host.settings()),
                 new ClusterAdmin(host, changes, brokers),
                 propagation,
                 host.scans());

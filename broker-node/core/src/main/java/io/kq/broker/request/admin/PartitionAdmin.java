@@ -2,6 +2,7 @@ package io.kq.broker.request.admin;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.config.LiveSettings;
 import io.kq.broker.request.Change;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -32,10 +33,12 @@ public final class PartitionAdmin {
 
     private final MetadataSource metadata;
     private final MetadataChanges changes;
+    private final LiveSettings settings;
 
-    PartitionAdmin(MetadataSource metadata, MetadataChanges changes) {
+    PartitionAdmin(MetadataSource metadata, MetadataChanges changes, LiveSettings settings) {
         this.metadata = metadata;
         this.changes = changes;
+        this.settings = settings;
     }
 
     /** Runs the leader elections that {@link ElectLeaders} describes. */
@@ -57,9 +60,15 @@ public final class PartitionAdmin {
     public CompletableFuture<Applied<Integer>> reassign(
             RequestContext context, UUID requestId, AlterReplicas operation) {
         context.require(Operation.ALTER_CLUSTER);
+        TopicPolicy policy = new TopicPolicy(context, settings.now(), metadata.image());
         return context.audited(
                 change(operation::toString, operation.validateOnly()),
-                () -> changes.submit(context, requestId, operation));
+                () ->
+                        operation.reassignments().stream()
+                                .flatMap(reassignment -> policy.violation(reassignment).stream())
+                                .findFirst()
+                                .map(CompletableFuture::<Applied<Integer>>failedFuture)
+                                .orElseGet(() -> changes.submit(context, requestId, operation)));
     }
 
     /**
@@ -75,12 +84,15 @@ public final class PartitionAdmin {
             boolean keepReplicationFactor) {
         context.require(Operation.ALTER_CLUSTER);
         MetadataImage image = metadata.image();
+        TopicPolicy policy = new TopicPolicy(context, settings.now(), image);
         return context.audited(
                 change(reassignments::toString, false),
                 () ->
                         Batches.<Reassignment, TopicPartition>checked(
                                 reassignments,
-                                reassignment -> problem(reassignment, keepReplicationFactor, image),
+                                reassignment ->
+                                        problem(reassignment, keepReplicationFactor, image)
+                                                .or(() -> policy.violation(reassignment)),
                                 valid ->
                                         Batches.inSequence(
                                                 withStandIns(valid, image),

@@ -1,5 +1,6 @@
 package io.kq.broker.request.admin;
 
+import io.kq.broker.config.LiveSettings;
 import io.kq.broker.request.Change;
 import io.kq.broker.request.Operation;
 import io.kq.broker.request.RequestContext;
@@ -25,6 +26,7 @@ public final class TopicAdmin {
 
     private final MetadataSource metadata;
     private final MetadataChanges changes;
+    private final LiveSettings settings;
     private final LastUploads lastUploads;
     private final KeptTopicSteps kept;
     private final boolean deletionEnabled;
@@ -32,12 +34,14 @@ public final class TopicAdmin {
     TopicAdmin(
             MetadataSource metadata,
             MetadataChanges changes,
+            LiveSettings settings,
             LastUploads lastUploads,
             KeptTopicSteps kept,
             boolean deletionEnabled) {
         this.lastUploads = lastUploads;
         this.metadata = metadata;
         this.changes = changes;
+        this.settings = settings;
         this.kept = kept;
         this.deletionEnabled = deletionEnabled;
     }
@@ -129,6 +133,11 @@ public final class TopicAdmin {
 
     private CompletableFuture<TopicImage> submit(
             RequestContext context, UUID requestId, AddPartitions operation) {
+        Optional<RejectedException> violation =
+                new TopicPolicy(context, settings.now(), metadata.image()).violation(operation);
+        if (violation.isPresent()) {
+            return CompletableFuture.failedFuture(violation.get());
+        }
         return changes.call(
                 context,
                 MetadataChanges.TIMEOUT,

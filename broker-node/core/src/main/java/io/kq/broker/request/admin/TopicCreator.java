@@ -84,8 +84,8 @@ public final class TopicCreator {
     }
 
     private CompletableFuture<CreatedTopic> submit(RequestContext context, Request request) {
-        CreateTopic operation = request.operation();
-        Optional<RejectedException> invalid = lagProblem(request);
+        CreateTopic operation = policy(context).withCheckedDefaults(request.operation());
+        Optional<RejectedException> invalid = problem(context, request);
         if (invalid.isPresent()) {
             return CompletableFuture.failedFuture(invalid.get());
         }
@@ -108,6 +108,14 @@ public final class TopicCreator {
         return metadata.image().topic(operation.name()).isPresent()
                 ? Optional.empty()
                 : InheritedLags.problem(operation.configs(), settings.now());
+    }
+
+    private Optional<RejectedException> problem(RequestContext context, Request request) {
+        return lagProblem(request).or(() -> policy(context).violation(request.operation()));
+    }
+
+    private TopicPolicy policy(RequestContext context) {
+        return new TopicPolicy(context, settings.now(), metadata.image());
     }
 
     /** The number of partitions that a request will probably create, to be charged to the quota. */
@@ -147,7 +155,7 @@ public final class TopicCreator {
                                                 context.check(
                                                                 Operation.CREATE_TOPICS,
                                                                 request.resource())
-                                                        .or(() -> lagProblem(request)),
+                                                        .or(() -> problem(context, request)),
                                         allowed -> submitCharged(context, allowed, version)),
                         Outcome::auditResults)
                 .thenApply(outcomes -> new Applied<>(outcomes, version.get()));
@@ -192,7 +200,9 @@ public final class TopicCreator {
             return completedFuture(List.of());
         }
         Map<UUID, CreateTopic> byId = new LinkedHashMap<>();
-        requests.forEach(request -> byId.put(request.id(), request.operation()));
+        TopicPolicy policy = policy(context);
+        requests.forEach(
+                request -> byId.put(request.id(), policy.withCheckedDefaults(request.operation())));
         if (byId.size() < requests.size()) {
             throw reusedId("two topics of one request");
         }
