@@ -1,22 +1,29 @@
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.hdfs.MiniDFSCluster;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.streaming.Trigger;
 
-/** Archives a topic as Parquet with Spark, which writes through Hadoop's file system API. */
+/** Archives a topic as Parquet in HDFS with Spark, and reads the archive back. */
 public final class SparkExample {
 
     private static final String TOPIC = "example-spark-trips";
 
-    /** An hdfs:// or s3a:// URI would go here. */
-    private static final Path ARCHIVE = new Path(Example.DIRECTORY.resolve("archive").toUri());
+    private static final List<String> HDFS_SERVERS =
+            List.of(
+                    "dfs.namenode.http-address",
+                    "dfs.datanode.address",
+                    "dfs.datanode.http.address",
+                    "dfs.datanode.ipc.address");
 
     private SparkExample() {}
 
@@ -25,7 +32,8 @@ public final class SparkExample {
     }
 
     /** Appends what the topic has gained since the last call. */
-    private static void archive(SparkSession spark, String bootstrap) throws Exception {
+    private static void archive(SparkSession spark, String bootstrap, Path archive)
+            throws Exception {
         spark.readStream()
                 .format("kafka")
                 .option("kafka.bootstrap.servers", bootstrap)
@@ -36,21 +44,42 @@ public final class SparkExample {
                 .selectExpr("string(key) AS truck", "string(value) AS trip", "timestamp", "offset")
                 .writeStream()
                 .format("parquet")
-                .option("checkpointLocation", ARCHIVE.suffix("-checkpoint").toString())
+                .option("checkpointLocation", archive.suffix("-checkpoint").toString())
                 .trigger(Trigger.AvailableNow())
-                .start(ARCHIVE.toString())
+                .start(archive.toString())
                 .awaitTermination();
     }
 
     private static void play(Cluster kq) throws Exception {
+        try (MiniDFSCluster hdfs = startHdfs()) {
+            // The URI of your own NameNode would go here.
+            play(kq, new Path(hdfs.getURI() + "/archive/trips"));
+        }
+    }
+
+    /** A NameNode and a DataNode in this JVM. Hadoop's servers default to all addresses. */
+    private static MiniDFSCluster startHdfs() throws IOException {
+        Configuration config = new Configuration();
+        for (String server : HDFS_SERVERS) {
+            config.set(server, "127.0.0.1:0");
+        }
+        MiniDFSCluster hdfs =
+                new MiniDFSCluster.Builder(config, Example.DIRECTORY.resolve("hdfs").toFile())
+                        .build();
+        hdfs.waitActive();
+        return hdfs;
+    }
+
+    private static void play(Cluster kq, Path archive) throws Exception {
         Topics topics = new Topics(kq.bootstrap(), "example-spark-.*");
         topics.create(TOPIC, 3);
         SparkSession spark =
                 SparkSession.builder()
                         .master("local[2]")
                         .config("spark.driver.host", "127.0.0.1")
+                        .config("spark.driver.bindAddress", "127.0.0.1")
                         .config("spark.ui.enabled", false)
-                        .config("spark.sql.warehouse.dir", ARCHIVE.suffix("-warehouse").toString())
+                        .config("spark.sql.warehouse.dir", Example.DIRECTORY + "/warehouse")
                         .getOrCreate();
 
         List<String> expected = new ArrayList<>();
@@ -64,16 +93,18 @@ public final class SparkExample {
                 producer.abortTransaction();
                 // Spark reads up to the last stable offset, which waits for the markers.
                 topics.read(TOPIC).records();
-                archive(spark, kq.bootstrap());
+                archive(spark, kq.bootstrap(), archive);
             }
         }
 
-        FileSystem files = ARCHIVE.getFileSystem(spark.sparkContext().hadoopConfiguration());
-        FileStatus[] parts = files.globStatus(new Path(ARCHIVE, "*.parquet"));
-        Example.check("Hadoop lists " + parts.length + " Parquet files", parts.length > 0);
+        FileSystem files = archive.getFileSystem(spark.sparkContext().hadoopConfiguration());
+        FileStatus[] parts = files.globStatus(new Path(archive, "*.parquet"));
+        Example.check(
+                "HDFS has " + parts.length + " Parquet files",
+                parts.length > 0 && files.getScheme().equals("hdfs"));
         List<String> archived =
                 spark.read()
-                        .parquet(ARCHIVE.toString())
+                        .parquet(archive.toString())
                         .selectExpr("concat(truck, ' ', trip)")
                         .as(Encoders.STRING())
                         .collectAsList();
