@@ -45,6 +45,15 @@ test("an unknown config source is not the default", async () => {
   assert.match(shown("CONFIG_SOURCE_DEFAULT"), /Default/);
 });
 
+test("a client of an unknown protocol is listed, with its id as text", async () => {
+  const client = {
+    principal: "User:a", address: "10.0.0.7", clientId: "<b>", protocol: "later", software: "lib", softwareVersion: "1", connections: 1,
+    receivedBytes: "0", sentBytes: "0", lastActiveMs: "0", producedTopics: ["t"], consumedTopics: [], moreTopics: false,
+  };
+  const shown = await page("clients", { clients: [client], truncated: false, incompleteNodeIds: [2], trackedSinceMs: "0" });
+  assert.match(shown, /nodes 2 may be missing.*User:a\|10.0.0.7\|<b>\|lib\/1 \(later\)\|t\|/);
+});
+
 test("an unknown directory state is a problem", async () => {
   const row = { broker: { id: 0, state: NEW, endpoints: [] }, directories: [{ path: "/data", state: NEW }] };
   assert.match(await page("brokers", { brokers: [row], moves: [], notes: [], progress: {} }), /Unknown.*\/data\|Unknown/);

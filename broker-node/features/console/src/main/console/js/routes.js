@@ -3,6 +3,7 @@ import { h } from "./dom.js";
 import acls from "./pages/acls.js";
 import balance from "./pages/balance.js";
 import brokers from "./pages/brokers.js";
+import clients from "./pages/clients.js";
 import group from "./pages/group.js";
 import groups from "./pages/groups.js";
 import messages from "./pages/messages.js";
@@ -40,6 +41,7 @@ const PAGES = {
   users,
   "user-groups": userGroups,
   quotas,
+  clients,
   brokers,
   "brokers/balance": balance,
   settings,

@@ -17,6 +17,7 @@ export const PLACES = [
   { name: "User groups", at: "user-groups", letter: "r", icon: "M6 8a2.5 2.5 0 1 0 0-5 2.5 2.5 0 0 0 0 5zM1.5 13.5c1-4 8-4 9 0M11 3c2.5 1 2.5 4 0 5m1 2.5 2.5 3" },
   { name: "Quotas", at: "quotas", letter: "l", icon: "M3 13a6.5 6.5 0 1 1 10 0M8 9l3-3" },
   { section: "Cluster", name: "Brokers", at: "brokers", letter: "b", icon: "M2 2.5h12V7H2zM2 9h12v4.5H2zM4.5 4.75h1M4.5 11.25h1" },
+  { name: "Clients", at: "clients", letter: "n", icon: "M2 3h12v8H2zM5.5 14h5M8 11v3" },
   { name: "Settings", at: "settings", letter: "c", icon: "M2 4.5h12M2 11.5h12M5.5 2.5v4M10.5 9.5v4" },
   { name: "Quorum", at: "quorum", letter: "q", icon: "M6 2h4v4H6zM1.5 10h4v4h-4zM10.5 10h4v4h-4zM7 6l-3 4M9 6l3 4M5.5 12h5" },
   { name: "Mirrors", at: "mirrors", letter: "m", icon: "M8 1.5v13M5.5 4v8h-4zM10.5 4v8h4z" },

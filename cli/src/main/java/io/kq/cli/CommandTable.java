@@ -6,6 +6,7 @@ import io.kq.cli.certs.CertsDevCommand;
 import io.kq.cli.cluster.ClusterAddVoterCommand;
 import io.kq.cli.cluster.ClusterBackupCommand;
 import io.kq.cli.cluster.ClusterBrokersCommand;
+import io.kq.cli.cluster.ClusterClientsCommand;
 import io.kq.cli.cluster.ClusterHealthCommand;
 import io.kq.cli.cluster.ClusterIdCommand;
 import io.kq.cli.cluster.ClusterPingCommand;
@@ -297,6 +298,11 @@ final class CommandTable {
                             CLUSTER,
                             "List the brokers",
                             ClusterBrokersCommand::new),
+                    new Entry(
+                            "cluster clients",
+                            CLUSTER,
+                            "List clients, their software and topics",
+                            ClusterClientsCommand::new),
                     new Entry(
                             "cluster balance",
                             CLUSTER,

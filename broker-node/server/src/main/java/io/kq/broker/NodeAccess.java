@@ -125,6 +125,7 @@ final class NodeAccess {
                         new AccessRecord(audit),
                         new ClientQuotas(() -> metadata.image().quotas(), clock),
                         traffic,
+                        NodeClients.start(node, stop),
                         clock);
         AccessUpkeep upkeep = new AccessUpkeep(ofAdmin::isValid, logins, audit);
         stop.add(Stage.REST, "access", upkeep);

@@ -152,6 +152,7 @@ record NodeServices(
                         .plus(NodeIntegrity.start(node, storage.store(), partitions, stop))
                         .plus(NodeHolds.feature(node, storage, partitions.holds()))
                         .plus(historyFeature(history))
+                        .plus(NodeClients.feature(node, access.policy().clients()))
                         .plus(Feature.start(wanted, host(requests, tiering, history, access)));
         LocalHealth health = localHealth(census, balancer, features);
         GrpcServices surveys =

@@ -251,6 +251,7 @@ class ConsoleAccessIT {
                         "POST /api/v1/acls/delete",
                         "GET /api/v1/users",
                         "POST /api/v1/users",
+                        "GET /api/v1/clients",
                         "GET /api/v1/quotas",
                         "POST /api/v1/quotas",
                         "GET /api/v1/brokers/default/configs",

@@ -90,6 +90,7 @@ class RequestLayerIT {
                         new AccessRecord(new AuditLog(own.clock(), audited::add)),
                         own.quotas(),
                         own.traffic(),
+                        own.clients(),
                         own.clock());
         Eventually.eventually("the group has a coordinator", this::isCoordinated);
     }

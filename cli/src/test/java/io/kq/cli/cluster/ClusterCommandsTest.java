@@ -36,6 +36,20 @@ class ClusterCommandsTest {
     }
 
     @Test
+    void clientsAreShownAsTextWithWhatIsMissing() {
+        CommandRun run = run("cluster clients --topic orders -o wide");
+
+        assertThat(run.out().lines()).hasSize(2);
+        assertThat(run.out().replaceAll(" +", " "))
+                .contains(
+                        "User:alice 10.0.0.7 shop?[2J? kafka librdkafka/1.9.2 2 ", " 0,1 orders -");
+        assertThat(run.err()).contains("More clients match", "nodes [2] may be missing");
+        assertThat(run("cluster clients -o json").out())
+                .contains("\"receivedBytes\":2048", "\"incompleteNodeIds\":[2]")
+                .doesNotContain("\u001b");
+    }
+
+    @Test
     void kafkasHealthCheckListsTheBrokers() {
         CommandRun run = run("kafka-broker-api-versions.sh --bootstrap-server a:1");
 
@@ -156,9 +170,9 @@ class ClusterCommandsTest {
     void secondWordIsNeededAndSuggested() {
         assertThat(run("cluster").err())
                 .startsWith(
-                        "error: kq cluster requires one of: status, health, brokers, balance,"
-                                + " quorum, add-voter, remove-voter, replace-voter, upgrade, id,"
-                                + " ping, backup, import\n");
+                        "error: kq cluster requires one of: status, health, brokers, clients,"
+                            + " balance, quorum, add-voter, remove-voter, replace-voter, upgrade,"
+                            + " id, ping, backup, import\n");
         assertThat(run("cluster stauts").err()).contains("did you mean: cluster status");
         assertThat(run("cluster --help").out()).contains("cluster status");
     }

@@ -3,6 +3,7 @@ package io.kq.cli.fake;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqConsumer.Position;
 import io.kq.client.admin.AclsCreated;
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ClusterDescription.DirectoryState;
@@ -200,6 +201,28 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<List<TrafficCounts>> traffic() {
         return answer(cluster::nextTraffic);
+    }
+
+    @Override
+    public CompletableFuture<ClientList> listClients(ClientList.Filter filter) {
+        long now = FakeCluster.NOW_MILLIS;
+        ClientList.Client client =
+                new ClientList.Client(
+                        "User:alice",
+                        "10.0.0.7",
+                        "shop\u001b[2J\n",
+                        "kafka",
+                        "librdkafka",
+                        "1.9.2",
+                        List.of(0, 1),
+                        2,
+                        2048,
+                        100,
+                        now - 5000,
+                        List.of(filter.topic()),
+                        List.of(),
+                        false);
+        return answer(() -> new ClientList(List.of(client), true, List.of(2), now));
     }
 
     @Override

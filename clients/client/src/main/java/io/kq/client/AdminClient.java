@@ -1,6 +1,7 @@
 package io.kq.client;
 
 import io.kq.client.admin.AclsCreated;
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ConfigDescription;
 import io.kq.client.admin.ConfigResource;
@@ -186,6 +187,11 @@ final class AdminClient implements KqAdmin {
     @Override
     public CompletableFuture<List<TrafficCounts>> traffic() {
         return calls.traffic();
+    }
+
+    @Override
+    public CompletableFuture<ClientList> listClients(ClientList.Filter filter) {
+        return calls.listClients(filter);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kq.client;
 
 import io.kq.client.admin.AclsCreated;
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.ConfigDescription;
 import io.kq.client.admin.ConfigResource;
@@ -155,6 +156,12 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
      * omitted.
      */
     CompletableFuture<List<TrafficCounts>> traffic();
+
+    /** Lists the Kafka and gRPC clients of all nodes. Older nodes fail it with UPGRADE_NEEDED. */
+    default CompletableFuture<ClientList> listClients(ClientList.Filter filter) {
+        return CompletableFuture.failedFuture(
+                new RejectedException(ErrorCode.UNSUPPORTED, "This KqAdmin cannot list clients."));
+    }
 
     /**
      * Resolves positions to offsets. The offset is -1 if no record is at or after a requested

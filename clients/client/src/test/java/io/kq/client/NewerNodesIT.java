@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.grpc.protobuf.ProtoServiceDescriptorSupplier;
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.HealthReport;
 import io.kq.client.admin.SchemaRegistry;
@@ -179,6 +180,11 @@ class NewerNodesIT {
         assertThat(listing.state()).isEqualTo(NEW_NAME);
         assertThat(admin.describeGroup("g").join().listing()).isEqualTo(listing);
         assertThat(admin.shareGroups().describe("g").join().listing()).isEqualTo(listing);
+    }
+
+    @Test
+    void clientsAreListed() {
+        assertThat(admin.listClients(ClientList.Filter.ALL).join().clients()).isNotEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.kq.broker.request;
 
 import io.kq.broker.access.Authorizer;
 import io.kq.broker.access.Caller;
+import io.kq.broker.clients.KnownClients;
 import io.kq.broker.quota.ClientQuotas;
 import io.kq.broker.quota.Spender;
 import io.kq.protocol.acl.AclRules;
@@ -22,6 +23,7 @@ public record RequestPolicy(
         AccessRecord record,
         ClientQuotas quotas,
         LogTraffic traffic,
+        KnownClients clients,
         Clock clock) {
 
     private static final Authorizer DENY_ALL =

@@ -4,7 +4,8 @@
  * much may be in flight. Entry type: {@link io.kq.broker.request.RequestContext}, which a listener
  * obtains from the {@link io.kq.broker.request.RequestPolicy} and passes to the operations in the
  * subpackages. Any thread; never blocks. May call {@code broker.access}, {@code broker.quota},
- * {@code protocol} and {@code runtime}, and uses no gRPC, Netty, protobuf or Kafka type.
+ * {@code broker.clients}, {@code protocol} and {@code runtime}, and uses no gRPC, Netty, protobuf
+ * or Kafka type.
  */
 @NullMarked
 package io.kq.broker.request;

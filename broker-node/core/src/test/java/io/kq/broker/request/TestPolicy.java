@@ -3,6 +3,7 @@ package io.kq.broker.request;
 import io.kq.broker.access.AuditLog;
 import io.kq.broker.access.Authorizer;
 import io.kq.broker.access.Caller;
+import io.kq.broker.clients.KnownClients;
 import io.kq.broker.quota.ClientQuotas;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataImage;
@@ -48,6 +49,7 @@ public final class TestPolicy {
                         new AccessRecord(new AuditLog(clock, audited::add)),
                         new ClientQuotas(() -> image.quotas(), clock),
                         new LogTraffic(),
+                        new KnownClients(1 << 20, topic -> true, clock),
                         clock);
     }
 

@@ -1,5 +1,6 @@
 package io.kq.client.rpc;
 
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.CreationOutcome;
 import io.kq.client.admin.HealthReport;
@@ -12,6 +13,7 @@ import io.kq.client.admin.TopicPage;
 import io.kq.client.admin.TrafficCounts;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.RandomSource;
+import io.kq.v1.ClientServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.CreateTopicsRequest;
@@ -22,6 +24,7 @@ import io.kq.v1.GetMetadataResponse;
 import io.kq.v1.GetTopicRequest;
 import io.kq.v1.GetTrafficRequest;
 import io.kq.v1.ListBrokersRequest;
+import io.kq.v1.ListClientsRequest;
 import io.kq.v1.ListTopicsRequest;
 import io.kq.v1.ListTopicsResponse;
 import io.kq.v1.ProbeClusterRequest;
@@ -239,6 +242,18 @@ public final class AdminCalls {
                                 response.getNodesList().stream()
                                         .map(AdminMapping::traffic)
                                         .toList());
+    }
+
+    /** Implements {@code KqAdmin.listClients}. */
+    public CompletableFuture<ClientList> listClients(ClientList.Filter filter) {
+        ListClientsRequest request =
+                ListClientsRequest.newBuilder()
+                        .setTopic(filter.topic())
+                        .setSearch(filter.search())
+                        .setConnectedOnly(filter.connectedOnly())
+                        .build();
+        return calls.callNewer(ClientServiceGrpc.getListClientsMethod(), request)
+                .thenApply(AdminMapping::clients);
     }
 
     /** What {@code KqAdmin.askNode} says. */

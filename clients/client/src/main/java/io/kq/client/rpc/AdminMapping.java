@@ -1,6 +1,7 @@
 package io.kq.client.rpc;
 
 import com.google.protobuf.ByteString;
+import io.kq.client.admin.ClientList;
 import io.kq.client.admin.ClusterDescription;
 import io.kq.client.admin.CreationOutcome;
 import io.kq.client.admin.NewTopic;
@@ -16,6 +17,7 @@ import io.kq.protocol.rpc.TopicIds;
 import io.kq.v1.Broker;
 import io.kq.v1.BrokerDetail;
 import io.kq.v1.BrokerState;
+import io.kq.v1.ClientSummary;
 import io.kq.v1.CreateTopicRequest;
 import io.kq.v1.CreateTopicResponse;
 import io.kq.v1.CreateTopicResult;
@@ -23,6 +25,7 @@ import io.kq.v1.DataDirectory;
 import io.kq.v1.GetHealthResponse;
 import io.kq.v1.GetMetadataResponse;
 import io.kq.v1.ListBrokersResponse;
+import io.kq.v1.ListClientsResponse;
 import io.kq.v1.NodeTraffic;
 import io.kq.v1.Partition;
 import io.kq.v1.Quorum;
@@ -241,5 +244,31 @@ final class AdminMapping {
 
     static UUID uuid(ByteString bytes) {
         return bytes.size() == TopicIds.SIZE_BYTES ? TopicIds.fromBytes(bytes) : NO_ID;
+    }
+
+    static ClientList clients(ListClientsResponse response) {
+        return new ClientList(
+                response.getClientsList().stream().map(AdminMapping::client).toList(),
+                response.getTruncated(),
+                response.getIncompleteNodeIdsList(),
+                response.getTrackedSinceMs());
+    }
+
+    private static ClientList.Client client(ClientSummary client) {
+        return new ClientList.Client(
+                client.getPrincipal(),
+                client.getAddress(),
+                client.getClientId(),
+                client.getProtocol(),
+                client.getSoftware(),
+                client.getSoftwareVersion(),
+                client.getNodeIdsList(),
+                client.getConnections(),
+                client.getReceivedBytes(),
+                client.getSentBytes(),
+                client.getLastActiveMs(),
+                List.copyOf(client.getProducedTopicsList()),
+                List.copyOf(client.getConsumedTopicsList()),
+                client.getMoreTopics());
     }
 }

@@ -159,7 +159,7 @@ final class SocketThread {
                         ? light(address)
                         : TunedTransport.channel(address.host(), address.port(), group, settings);
         destination.tls().ifPresent(tls -> TunedTransport.secured(builder, () -> newest(tls)));
-        return builder.build();
+        return builder.userAgent(UserAgent.TEXT).build();
     }
 
     /** Certificates are looked at again for each connection: they may have been replaced. */

@@ -166,7 +166,9 @@ public final class LogOperations implements AutoCloseable {
     private CreditedSource open(
             RequestContext context, FetchTarget target, Supplier<CreditedSource> source) {
         PartitionRouter.limitSuggestions(context, resources.metadata().image(), target.topic());
-        return source.get();
+        CreditedSource opened = source.get();
+        context.origin().activity().subscribes(target.topic());
+        return opened;
     }
 
     /** Creates a unary fetch, to which the caller adds partitions. */

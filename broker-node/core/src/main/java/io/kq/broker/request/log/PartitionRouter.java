@@ -80,6 +80,11 @@ final class PartitionRouter {
                     ErrorCode.TOPIC_NOT_FOUND, "there is no topic with the id " + ref.topicId());
         }
         authorize(topic);
+        if (operation == Operation.PRODUCE) {
+            context.origin().activity().produces(topic);
+        } else if (operation == Operation.FETCH) {
+            context.origin().activity().consumes(topic);
+        }
         return topic;
     }
 

@@ -55,6 +55,7 @@ public final class ProduceRoute {
      */
     public Optional<RemoteLeader> resolve(@Nullable UUID topicId) {
         permit.require();
+        context.origin().activity().produces(partition.topic());
         PartitionLeader known = leader;
         if (known != null
                 && known.isLeading()

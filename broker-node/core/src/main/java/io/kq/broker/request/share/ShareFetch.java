@@ -124,6 +124,9 @@ final class ShareFetch {
     private int recordTraffic(ShareRead read) {
         int bytes = read.slice().sizeBytes();
         String topic = host.metadata().image().topicNames().get(read.partition().topicId());
+        if (topic != null && read.failure() == null) {
+            context.origin().activity().consumes(topic);
+        }
         if (bytes > 0 && topic != null) {
             host.logs().traffic().all().fetched(read.recordCount(), bytes);
             host.logs().traffic().topic(topic).fetched(read.recordCount(), bytes);

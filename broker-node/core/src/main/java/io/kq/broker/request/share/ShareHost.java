@@ -107,6 +107,7 @@ public record ShareHost(
         Resource resource = Resource.topic(topic);
         RejectedException denial = context.check(Operation.FETCH, resource).orElse(null);
         if (denial == null) {
+            context.origin().activity().consumes(topic);
             return;
         }
         if (context.mayDescribe(resource)) {

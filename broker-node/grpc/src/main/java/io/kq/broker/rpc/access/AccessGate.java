@@ -41,7 +41,9 @@ final class AccessGate implements ServerInterceptor {
             return startUnary(new Access(delegated, rule.operation()), rule, call, headers, next);
         }
         Identity identity = identify(call, headers);
-        RequestOrigin origin = CallOrigins.of(call, headers, identity);
+        RequestOrigin origin =
+                CallActivity.track(
+                        CallOrigins.of(call, headers, identity), call, headers, policy.clients());
         RequestContext context = policy.context(origin, identity.hasNodeCertificate(), rule);
         Access access = new Access(CallOrigins.withDeadline(context), rule.operation());
         if (method.getType() != MethodType.UNARY) {

@@ -44,6 +44,7 @@ import io.kq.broker.rpc.access.AccessRule.Check;
 import io.kq.v1.AbortTransactionRequest;
 import io.kq.v1.AclServiceGrpc;
 import io.kq.v1.BalanceServiceGrpc;
+import io.kq.v1.ClientServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigResource;
 import io.kq.v1.ConfigResourceType;
@@ -204,6 +205,7 @@ final class AccessTable {
         call(ClusterServiceGrpc.getExportMetadataMethod(), EXPORT_METADATA);
         cluster(ClusterServiceGrpc.getDescribeQuorumMethod(), DESCRIBE_CLUSTER);
         cluster(TrafficServiceGrpc.getGetTrafficMethod(), DESCRIBE_CLUSTER);
+        cluster(ClientServiceGrpc.getListClientsMethod(), DESCRIBE_CLUSTER);
         cluster(RestorePointServiceGrpc.getListRestorePointsMethod(), DESCRIBE_CLUSTER);
         topic(
                 RestorePointServiceGrpc.getPurgeDeletedRecordsMethod(),

@@ -20,6 +20,7 @@ import io.kq.broker.rpc.EventLoops;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.MultiplexedMethod;
 import io.kq.broker.rpc.access.AcceptingListener;
+import io.kq.broker.rpc.access.CallActivity;
 import io.kq.broker.rpc.access.LoginPatience;
 import io.kq.broker.rpc.access.NodeGate;
 import io.kq.broker.rpc.access.StartupGate;
@@ -123,6 +124,8 @@ public final class NodeServer implements AutoCloseable {
                 loops.server(name, listener.socketAddress(), connections.on(name), kafka.on(name))
                         .addTransportFilter(new LoginPatience())
                         .addTransportFilter(new AcceptingListener(name))
+                        .addTransportFilter(CallActivity.CONNECTIONS)
+                        .addStreamTracerFactory(CallActivity.CALLS)
                         .addStreamTracerFactory(
                                 MessageGuard.forClients(incoming, loops.clients(name)));
         return start(

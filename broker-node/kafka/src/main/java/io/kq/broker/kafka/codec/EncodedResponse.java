@@ -99,6 +99,11 @@ public final class EncodedResponse implements AutoCloseable {
         return new EncodedResponse(frame, new ArrayDeque<>(), List.of());
     }
 
+    /** The size of the whole frame. Only before its first part is taken. */
+    public long frameBytes() {
+        return Integer.BYTES + (long) fields.getInt(0);
+    }
+
     /** A SASL token without a header, as clients expect it after SaslHandshake v0. */
     public static EncodedResponse ofBareToken(ByteBufAllocator allocator, byte[] token) {
         ByteBuf frame = allocator.directBuffer(Integer.BYTES + token.length);

@@ -85,7 +85,8 @@ final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequestData> {
         if (isMisrouted(request.body())) {
             return request.errorReply(Errors.REBOOTSTRAP_REQUIRED, "This is another node.").now();
         }
-        ClientSoftware.of(request.connection()).setName(request.body().clientSoftwareName());
+        ClientSoftware.of(request.connection())
+                .set(request.body().clientSoftwareName(), request.body().clientSoftwareVersion());
         ApiVersionsResponseData response = new ApiVersionsResponseData();
         served.forEach(api -> response.apiKeys().add(advertised(api)));
         int level = features.metadataVersion().getAsInt();

@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.connection;
 
+import io.kq.broker.clients.ClientActivity;
 import io.kq.broker.kafka.Reply;
 import io.kq.broker.kafka.SliceRecords;
 import io.kq.broker.kafka.codec.EncodedResponse;
@@ -55,6 +56,9 @@ final class Dispatcher {
 
     /** SaslHandshake v0 has succeeded, and authentication has not. */
     private boolean expectsBareToken;
+
+    /** The client of the latest request. */
+    private ClientActivity client = ClientActivity.NONE;
 
     /**
      * A dispatcher without requests.
@@ -180,6 +184,8 @@ final class Dispatcher {
         if (body == null) {
             return null;
         }
+        client = context.origin().activity();
+        client.received(Integer.BYTES + (long) frame.readableBytes());
         Envelope envelope = new Envelope(header.response(), frame.readableBytes());
         Exchange<?> exchange = new Exchange<>(route, envelope, body.request(), context, connection);
         exchange.time().charge(server.clock().nanoTime() - begunNanos);
@@ -287,6 +293,9 @@ final class Dispatcher {
         Outcome outcome = exchange.complete(reply, failure, allocator);
         exchange.time().end(begun);
         exchange.time().close();
+        if (outcome.response() != null) {
+            client.sent(outcome.response().frameBytes());
+        }
         release(started.shared());
         memory.held().release(started.heldBytes());
         ErrorCode code = outcome.failure();

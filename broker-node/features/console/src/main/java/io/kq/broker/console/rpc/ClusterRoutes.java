@@ -7,6 +7,7 @@ import io.kq.broker.console.rpc.Route.Reply;
 import io.kq.v1.AlterBalanceRequest;
 import io.kq.v1.AlterConfigsRequest;
 import io.kq.v1.BalanceServiceGrpc;
+import io.kq.v1.ClientServiceGrpc;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.ConfigResource;
 import io.kq.v1.ConfigResourceType;
@@ -18,6 +19,7 @@ import io.kq.v1.GetBalanceRequest;
 import io.kq.v1.GetHealthRequest;
 import io.kq.v1.GetMetadataRequest;
 import io.kq.v1.ListBrokersRequest;
+import io.kq.v1.ListClientsRequest;
 import io.kq.v1.ListMirrorsRequest;
 import io.kq.v1.MirrorServiceGrpc;
 import io.kq.v1.ResumeBrokerRequest;
@@ -25,6 +27,9 @@ import java.util.List;
 
 /** The cluster and its brokers. */
 final class ClusterRoutes {
+
+    /** Several hundred clients, which a page can redraw quickly. */
+    private static final int CLIENTS_BYTES_MAX = 64 << 10;
 
     private ClusterRoutes() {}
 
@@ -62,11 +67,21 @@ final class ClusterRoutes {
                                                 ListBrokersRequest.getDefaultInstance()))),
                 get("brokers/*/configs", ClusterRoutes::configs),
                 post("brokers/*/configs", ClusterRoutes::alterConfigs),
+                get("clients", ClientServiceGrpc.getListClientsMethod(), ClusterRoutes::clients),
                 get("mirrors", ClusterRoutes::mirrors),
                 get("balance", ClusterRoutes::balance),
                 post("balance", ClusterRoutes::alterBalance),
                 post("brokers/*/drain", ClusterRoutes::drain),
                 post("brokers/*/resume", ClusterRoutes::resume));
+    }
+
+    private static ListClientsRequest clients(ApiCall call) {
+        return ListClientsRequest.newBuilder()
+                .setTopic(call.parameter("topic", ""))
+                .setSearch(call.parameter("search", ""))
+                .setConnectedOnly(call.parameter("connected", "").equals("true"))
+                .setMaxBytes(CLIENTS_BYTES_MAX)
+                .build();
     }
 
     private static int broker(ApiCall call) {

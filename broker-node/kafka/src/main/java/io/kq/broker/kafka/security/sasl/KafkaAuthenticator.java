@@ -1,7 +1,9 @@
 package io.kq.broker.kafka.security.sasl;
 
+import io.kq.broker.clients.ConnectionClients;
 import io.kq.broker.kafka.ApiHandler;
 import io.kq.broker.kafka.Authenticator;
+import io.kq.broker.kafka.ClientSoftware;
 import io.kq.broker.kafka.KafkaConnection;
 import io.kq.broker.login.AuthenticationException;
 import io.kq.broker.login.ClientAuthenticator;
@@ -51,7 +53,7 @@ public final class KafkaAuthenticator implements Authenticator {
         try {
             Identity identity = session.identify();
             return policy.context(
-                    origin(connection, api, clientId, identity),
+                    tracked(origin(connection, api, clientId, identity), connection),
                     identity.hasNodeCertificate(),
                     ListenerRole.PLAIN);
         } catch (AuthenticationException failed) {
@@ -59,6 +61,16 @@ public final class KafkaAuthenticator implements Authenticator {
             record(origin(connection, api, clientId, Identity.ANONYMOUS), failed);
             throw failed.rejection();
         }
+    }
+
+    private RequestOrigin tracked(RequestOrigin origin, KafkaConnection connection) {
+        return connection
+                .state(ConnectionClients.class, ConnectionClients::new)
+                .find(
+                        policy.clients(),
+                        origin.clientKey(ClientSoftware.of(connection).nameAndVersion()))
+                .map(origin::with)
+                .orElse(origin);
     }
 
     @Override
