@@ -14,6 +14,7 @@ import { bytes } from "../format.js";
  * @property {boolean} compaction
  * @property {string} bytes
  * @property {string} release
+ * @property {string} consequence
  */
 
 const COLUMNS = ["Partition", "Holder", "Stops", "From offset", "Size"];
@@ -38,7 +39,7 @@ function row(hold) {
 export function holdSection(holds, address) {
   if (!holds.length) return null;
   const addressOption = line([], address).slice("kq".length);
-  const releases = new Set(holds.map((hold) => hold.release).filter(Boolean));
+  const releases = new Map(holds.filter((hold) => hold.release).map((hold) => [hold.release, hold.consequence]));
   return h("section", {},
     h("h2", {}, "Held records"),
     h("div", { class: "wide" }, h("table", {},
@@ -46,5 +47,7 @@ export function holdSection(holds, address) {
       h("thead", {}, h("tr", {}, COLUMNS.map((text) => h("th", { scope: "col" }, text)))),
       h("tbody", {}, holds.map(row)))),
     releases.size > 0 && h("p", { class: "muted" }, "To give the records up, or to see why they are held:"),
-    [...releases].map((release) => command(release + addressOption)));
+    [...releases].map(([release, consequence]) => h("div", {},
+      command(release + addressOption),
+      consequence ? h("p", { class: "muted" }, consequence) : null)));
 }

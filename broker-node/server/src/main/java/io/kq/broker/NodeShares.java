@@ -4,18 +4,22 @@ import io.kq.broker.feature.StopSequence;
 import io.kq.broker.partition.PartitionRegistry;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.AdminOperations;
+import io.kq.broker.request.admin.Applied;
 import io.kq.broker.request.admin.TopicCreator;
 import io.kq.broker.request.group.GroupRequests;
 import io.kq.broker.request.log.LogOperations;
 import io.kq.broker.request.share.ShareHost;
 import io.kq.broker.request.share.ShareRequests;
 import io.kq.broker.rpc.sharestate.GrpcShareNode;
+import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.decision.MetadataOperation.CreateTopic;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import io.kq.runtime.work.WorkKind;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Wires up the records of a node's share groups. */
@@ -41,6 +45,7 @@ final class NodeShares {
                                 logs,
                                 topic -> create(topic, admin, node.clock()),
                                 change -> configure(change, admin, node.clock()),
+                                () -> controllerIndex(admin, node.clock()),
                                 groups.share().starts(),
                                 groupId ->
                                         groups.share()
@@ -80,6 +85,15 @@ final class NodeShares {
     private static CompletableFuture<?> configure(
             AlterTopicConfigs change, AdminOperations admin, Clock clock) {
         return admin.changes().submit(asNode(clock), admin.changes().newRequestId(), change);
+    }
+
+    /** An empty change writes nothing, and controllers of earlier releases respond to it too. */
+    private static CompletableFuture<Long> controllerIndex(AdminOperations admin, Clock clock) {
+        AlterBrokerConfigs nothing =
+                new AlterBrokerConfigs(BrokerConfigChanged.ALL, Map.of(), true);
+        return admin.changes()
+                .submit(asNode(clock), admin.changes().newRequestId(), nothing)
+                .thenApply(Applied::version);
     }
 
     private static RequestContext asNode(Clock clock) {

@@ -64,6 +64,9 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
             if (!hold.release().isEmpty()) {
                 line.append("\tRelease: ").append(oneLine(hold.release()));
             }
+            if (!hold.consequence().isEmpty()) {
+                line.append("\tConsequence: ").append(oneLine(hold.consequence()));
+            }
         }
         return line.toString();
     }
@@ -89,6 +92,7 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
         json.name("compaction").value(hold.compaction());
         json.name("bytes").value(hold.bytes());
         json.name("release").value(hold.release());
+        json.name("consequence").value(hold.consequence());
         json.endObject();
     }
 }

@@ -27,7 +27,8 @@ class TopicHoldsTest {
                                                 OptionalLong.of(7),
                                                 false,
                                                 4096,
-                                                "kq groups"),
+                                                "kq groups",
+                                                "Jobs go."),
                                         new HoldDescription(
                                                 JOBS,
                                                 "replica",
@@ -35,12 +36,14 @@ class TopicHoldsTest {
                                                 OptionalLong.empty(),
                                                 true,
                                                 0,
+                                                "",
                                                 ""))));
 
         assertThat(holds.fields(0))
                 .isEqualTo(
                         "\tRetentionHeldBy: share_group a?b\tHeldOffset: 7\tHeldBytes: 4096"
-                                + "\tRelease: kq groups\tCompactionHeldBy: replica 2");
+                                + "\tRelease: kq groups\tConsequence: Jobs go."
+                                + "\tCompactionHeldBy: replica 2");
         assertThat(holds.fields(1)).isEmpty();
     }
 }

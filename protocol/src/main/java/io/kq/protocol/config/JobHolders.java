@@ -21,9 +21,14 @@ import java.util.stream.Collectors;
  * @param holdMillis the longest hold that has applied there
  * @param groups the share groups with delays that read the topic
  * @param released by partition, how far an operator has given up the jobs that no group claims
+ * @param skipped see {@link #skippedEnd}
  */
 public record JobHolders(
-        String origin, long holdMillis, List<String> groups, Map<Integer, Release> released) {
+        String origin,
+        long holdMillis,
+        List<String> groups,
+        Map<Integer, Release> released,
+        Map<Integer, Long> skipped) {
 
     /** The value with which an operator gives up the unclaimed jobs. It is not stored. */
     public static final String RELEASED = "none";
@@ -32,6 +37,13 @@ public record JobHolders(
     private static final String HOLD = "hold.ms=";
     private static final String GROUP = "group=";
     private static final String RELEASES = "released=";
+    private static final String SKIPS = "skipped=";
+
+    /** The origin of a value that only adds its skipped offsets to the stored one. */
+    private static final String ANY_ORIGIN = "any";
+
+    /** Further partitions share the entries, so that the value stays short. */
+    private static final int SKIPS_MAX = 128;
 
     /**
      * A partition's high watermark when its jobs were given up.
@@ -52,6 +64,28 @@ public record JobHolders(
     public JobHolders {
         groups = groups.stream().distinct().sorted().toList();
         released = Collections.unmodifiableMap(new TreeMap<>(released));
+        skipped = Collections.unmodifiableMap(new TreeMap<>(skipped));
+    }
+
+    /**
+     * A group without delays may have started behind unclaimed jobs before this offset. Its
+     * position does not show that once it has been restored or mirrored.
+     */
+    public long skippedEnd(int partition) {
+        return skipped.getOrDefault(partition % SKIPS_MAX, 0L);
+    }
+
+    /**
+     * The value that raises {@link #skippedEnd}, and leaves the rest of the stored one as it is.
+     */
+    public static String skip(int partition, long endOffset) {
+        return new JobHolders(
+                        ANY_ORIGIN,
+                        0,
+                        List.of(),
+                        Map.of(),
+                        Map.of(partition % SKIPS_MAX, endOffset))
+                .format();
     }
 
     /** Whether {@link #parse} has a result for a valid value. Cheap enough for each batch. */
@@ -75,6 +109,7 @@ public record JobHolders(
                         && parts[1].matches(HOLD + "\\d+"));
         List<String> groups = new ArrayList<>();
         Map<Integer, Release> released = new TreeMap<>();
+        Map<Integer, Long> skipped = new TreeMap<>();
         for (int i = 2; i < parts.length; i++) {
             if (parts[i].startsWith(RELEASES)) {
                 for (String entry : parts[i].substring(RELEASES.length()).split("/", -1)) {
@@ -83,6 +118,12 @@ public record JobHolders(
                     released.put(
                             Integer.parseInt(numbers[0]),
                             new Release(Long.parseLong(numbers[1]), Integer.parseInt(numbers[2])));
+                }
+            } else if (parts[i].startsWith(SKIPS)) {
+                for (String entry : parts[i].substring(SKIPS.length()).split("/", -1)) {
+                    require(entry.matches("\\d+:\\d+"));
+                    String[] numbers = entry.split(":", -1);
+                    skipped.put(Integer.parseInt(numbers[0]), Long.parseLong(numbers[1]));
                 }
             } else {
                 require(parts[i].matches(GROUP + ".+"));
@@ -94,7 +135,8 @@ public record JobHolders(
                         parts[0].substring(ORIGIN.length()),
                         Long.parseLong(parts[1].substring(HOLD.length())),
                         groups,
-                        released));
+                        released,
+                        skipped));
     }
 
     private static void require(boolean valid) {
@@ -106,17 +148,21 @@ public record JobHolders(
 
     /**
      * The value to store when {@code next} replaces {@code stored}. Nodes write concurrently, so it
-     * keeps the releases that the writer had not seen.
+     * keeps the releases and skipped offsets that the writer had not seen.
      */
     public static String merge(String stored, String next) {
         JobHolders before = parse(stored).orElse(null);
         JobHolders after = parse(next).orElse(null);
-        if (before == null || after == null || !before.origin.equals(after.origin)) {
-            return next;
+        boolean onlySkips = after != null && after.origin.equals(ANY_ORIGIN);
+        if (before == null || after == null || !(onlySkips || before.origin.equals(after.origin))) {
+            return onlySkips ? stored : next;
         }
         Map<Integer, Release> both = new TreeMap<>(before.released);
         after.released.forEach((partition, at) -> both.merge(partition, at, Release::latest));
-        return new JobHolders(after.origin, after.holdMillis, after.groups, both).format();
+        Map<Integer, Long> skips = new TreeMap<>(before.skipped);
+        after.skipped.forEach((partition, end) -> skips.merge(partition, end, Math::max));
+        JobHolders base = onlySkips ? before : after;
+        return new JobHolders(base.origin, base.holdMillis, base.groups, both, skips).format();
     }
 
     /** The stored form. A group id can have any character, so it is URL-encoded. */
@@ -134,6 +180,12 @@ public record JobHolders(
                                                     + "@"
                                                     + at.getValue().leaderEpoch())
                             .collect(Collectors.joining("/", RELEASES, "")));
+        }
+        if (!skipped.isEmpty()) {
+            parts.add(
+                    skipped.entrySet().stream()
+                            .map(at -> at.getKey() + ":" + at.getValue())
+                            .collect(Collectors.joining("/", SKIPS, "")));
         }
         return String.join(",", parts);
     }

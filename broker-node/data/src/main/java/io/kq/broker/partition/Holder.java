@@ -33,6 +33,11 @@ public interface Holder {
     /** Its holds against the compaction of any replica. May block on the disk. */
     List<Hold> onCompaction(PartitionLog log, long committedEnd);
 
+    /** The same for a follower, whose records can be newer than its metadata. */
+    default List<Hold> onFollowerCompaction(PartitionLog log, long committedEnd) {
+        return onCompaction(log, committedEnd);
+    }
+
     /**
      * Whether a producer's batch can be appended at once. If not, a worker must validate it, ask
      * again, and wait for {@link #prepare} if the result is the same. Never blocks.

@@ -104,7 +104,13 @@ public final class LogHolds {
                         0,
                         committedEnd,
                         holders.stream()
-                                .flatMap(holder -> holder.onCompaction(log, committedEnd).stream())
+                                .map(
+                                        holder ->
+                                                leader == null
+                                                        ? holder.onFollowerCompaction(
+                                                                log, committedEnd)
+                                                        : holder.onCompaction(log, committedEnd))
+                                .flatMap(List::stream)
                                 .toList());
         if (leader != null) {
             remember(

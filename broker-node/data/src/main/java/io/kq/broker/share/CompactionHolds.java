@@ -125,7 +125,7 @@ final class CompactionHolds {
         if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(0L);
         }
-        return policy.keepsUnclaimed(topic) && policy.stored().isPresent()
+        return policy.keepsUnclaimed(topic, readers.lookup().image()) && policy.stored().isPresent()
                 ? unclaimed.firstOffset(
                         releasedEnd, readers.unclaimedEnd(committedEnd), UnclaimedJobs.Scope.ALL)
                 : completedFuture(Hold.NO_RECORD);

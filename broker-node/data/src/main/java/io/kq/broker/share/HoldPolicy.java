@@ -1,15 +1,18 @@
 package io.kq.broker.share;
 
+import com.google.re2j.Pattern;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 
 /**
  * How one topic holds jobs, according to its configs and its cluster. Pure.
@@ -65,6 +68,11 @@ public record HoldPolicy(
         return stored.map(JobHolders::groups).orElse(List.of());
     }
 
+    /** {@link JobHolders#skippedEnd} */
+    long skippedEnd(int partition) {
+        return stored.map(one -> one.skippedEnd(partition)).orElse(0L);
+    }
+
     /**
      * The offset before which an operator has given up a partition's unclaimed jobs. A writable
      * copy ignores its original's, because it may have ended earlier and reused those offsets.
@@ -94,13 +102,28 @@ public record HoldPolicy(
 
     /**
      * Whether unclaimed jobs stay until a group or an operator takes them over, and not only for
-     * {@link UnclaimedJobs#WORKER_WAIT}. A standby cannot be released by itself, so it keeps only
-     * those that are unclaimed at its source too.
+     * {@link UnclaimedJobs#WORKER_WAIT}. A standby cannot be released by itself, so it does not
+     * keep the jobs of groups that its mirror leaves out.
      */
-    boolean keepsUnclaimed(TopicImage topic) {
+    boolean keepsUnclaimed(TopicImage topic, MetadataImage image) {
         return strict
                 && !QueueHolds.hasDeadLetters(topic)
-                && (!topic.isReadOnly() || (stored.isPresent() && groups().isEmpty()));
+                && (!topic.isReadOnly()
+                        || (stored.isPresent()
+                                && (groups().isEmpty() || mirrorsAnyGroup(topic, image))));
+    }
+
+    private boolean mirrorsAnyGroup(TopicImage topic, MetadataImage image) {
+        return topic.mirror()
+                .flatMap(copy -> image.mirrors().link(copy.mirror()))
+                .filter(link -> groups().stream().anyMatch(id -> selects(link.selection(), id)))
+                .isPresent();
+    }
+
+    private static boolean selects(MirrorSelection selection, String groupId) {
+        Predicate<String> matches = pattern -> Pattern.matches(pattern, groupId);
+        return (selection.groups().isEmpty() || selection.groups().stream().anyMatch(matches))
+                && selection.excludedGroups().stream().noneMatch(matches);
     }
 
     /**
@@ -114,7 +137,7 @@ public record HoldPolicy(
                         topic.mirror().map(MirroredTopic::sinceMillis).orElse(0L));
         return inherited
                 && !groups().isEmpty()
-                && (keepsUnclaimed(topic)
+                && (keepsUnclaimed(topic, image)
                         || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
     }
 }

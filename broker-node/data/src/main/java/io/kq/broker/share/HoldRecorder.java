@@ -64,9 +64,31 @@ final class HoldRecorder {
         }
     }
 
-    /** Completes when the topic records that it has jobs. */
+    /** Completes when this node's metadata, on which its cleanup relies, shows the topic's jobs. */
     CompletableFuture<Void> recordJob(UUID topicId) {
-        return groups.find().thenCompose(lookup -> store(topicId, lookup, true));
+        return groups.find()
+                .thenCompose(lookup -> store(topicId, lookup, true))
+                .thenRun(() -> requireRecorded(topicId));
+    }
+
+    private void requireRecorded(UUID topicId) {
+        if (metadata.get()
+                .topic(topicId)
+                .map(HoldPolicy::storedText)
+                .filter(JobHolders::isHeld)
+                .isEmpty()) {
+            throw new RejectedException(
+                    ErrorCode.NOT_READY, "The leader's metadata does not show it yet.");
+        }
+    }
+
+    /** Completes when the topic records that a group has skipped the jobs before an offset. */
+    CompletableFuture<?> recordSkip(TopicImage topic, int partition, long endOffset) {
+        Map<String, Optional<String>> change =
+                Map.of(
+                        TopicConfig.SHARE_RETENTION_HOLDERS.key(),
+                        Optional.of(JobHolders.skip(partition, endOffset)));
+        return directory.configure(new AlterTopicConfigs(topic.name(), change, false));
     }
 
     void recordAll() {
@@ -179,7 +201,8 @@ final class HoldRecorder {
                                 policy.stored()
                                         .filter(any -> !policy.inherited())
                                         .map(JobHolders::released)
-                                        .orElse(Map.of()))
+                                        .orElse(Map.of()),
+                                policy.stored().map(JobHolders::skipped).orElse(Map.of()))
                         .format();
         if (value.equals(HoldPolicy.storedText(topic))) {
             return Map.of();

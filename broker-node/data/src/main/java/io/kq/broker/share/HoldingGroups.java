@@ -123,12 +123,7 @@ final class HoldingGroups {
             new ConcurrentHashMap<>();
     private volatile Configured configured = new Configured(GroupConfigsImage.EMPTY, List.of());
 
-    /** The latest lookup. Guarded by this. */
-    private CompletableFuture<Lookup> latest =
-            completedFuture(new Lookup(MetadataImage.EMPTY, List.of()));
-
-    /** Whether that still waits for the one before it. Guarded by this. */
-    private boolean queued;
+    private final SharedLookups<Lookup> lookups = new SharedLookups<>(this::lookUp);
 
     HoldingGroups(
             Supplier<MetadataImage> metadata,
@@ -197,25 +192,34 @@ final class HoldingGroups {
                         });
     }
 
-    /** An offset that an operator has set claims all jobs, and so gives up those before it. */
+    /**
+     * An offset that a reset, restore or mirror has set claims all jobs, and so gives up those
+     * before it, unless the topic records that a group has skipped them.
+     */
     private CompletableFuture<Long> claimedFrom(
             Group group, TopicIdPartition id, HoldPolicy policy) {
         ShareStart start = requireNonNull(group.starts().get(id));
-        if (!policy.strict() || start.offset() != ShareStart.BY_CONFIG) {
+        boolean given = start.offset() != ShareStart.BY_CONFIG;
+        long skippedEnd = policy.skippedEnd(id.partition());
+        if (!policy.strict() || (given && skippedEnd == 0)) {
             return completedFuture(0L);
         }
         boolean earliest =
                 rules(group.id()).config().offsetReset().kind() == OffsetReset.Kind.EARLIEST;
+        long ifGiven = given ? Math.min(skippedEnd, start.offset()) : 0;
         return completedFuture(StateCommand.read(new ShareKey(group.id(), id)))
                 .thenCompose(states::apply)
                 .thenApply(
                         stored -> {
                             if (!stored.isStarted()
                                     || stored.owner().stateEpoch() < start.stateEpoch()) {
-                                return earliest ? 0 : Long.MAX_VALUE;
+                                return given || earliest ? ifGiven : Long.MAX_VALUE;
                             }
                             Skipped skipped = SnapshotCodec.snapshot(stored.snapshot()).skipped();
-                            return skipped.exceptJobs() ? 0 : skipped.endOffset();
+                            // A restore of only the metadata gives an offset, but keeps the
+                            // snapshot.
+                            return Math.max(
+                                    ifGiven, skipped.exceptJobs() ? 0 : skipped.endOffset());
                         })
                 .exceptionally(unavailable -> Long.MAX_VALUE);
     }
@@ -226,27 +230,12 @@ final class HoldingGroups {
                 .thenApply(done -> started.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Includes every change before the call. All calls during one lookup share the next. */
+    /** Includes every change before the call. */
     CompletableFuture<Lookup> find() {
-        CompletableFuture<Void> turn = new CompletableFuture<>();
-        CompletableFuture<Lookup> result = turn.thenCompose(ready -> lookUp());
-        CompletableFuture<?> previous;
-        synchronized (this) {
-            if (queued) {
-                return latest;
-            }
-            previous = latest;
-            latest = result;
-            queued = true;
-        }
-        var unused = previous.whenComplete((done, failure) -> turn.complete(null));
-        return result;
+        return lookups.next();
     }
 
     private CompletableFuture<Lookup> lookUp() {
-        synchronized (this) {
-            queued = false;
-        }
         // In this order no group is missed, because its topics name it before its delay is removed.
         Set<String> delaying = Set.copyOf(delaying());
         MetadataImage image = metadata.get();

@@ -36,7 +36,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Keeps the unfinished jobs of share groups with delays beyond their topic's retention. The topic
@@ -67,6 +69,9 @@ public final class QueueHolds implements Holder {
 
         /** Changes a topic's configs with the node's identity. */
         CompletableFuture<?> configure(AlterTopicConfigs change);
+
+        /** The index of the active controller's metadata. */
+        CompletableFuture<Long> controllerIndex();
     }
 
     /** A partition that rejects writes, and the check that found it full. */
@@ -91,6 +96,9 @@ public final class QueueHolds implements Holder {
     private final Directory directory;
     private final Map<Replica, CompactionHolds> compacting = new ConcurrentHashMap<>();
 
+    private final Map<Replica, CheckedEnd> following = new ConcurrentHashMap<>();
+    private final SharedLookups<Long> controllerIndex;
+
     /** Of the partitions that have expired records. */
     private final Map<PartitionLeader, RetentionHolds> expiring = new ConcurrentHashMap<>();
 
@@ -110,12 +118,14 @@ public final class QueueHolds implements Holder {
         this.groups = new HoldingGroups(metadata, partitions.host(), directory);
         this.recorder = new HoldRecorder(groups, directory, metadata, setting, environment.clock());
         this.directory = directory;
+        this.controllerIndex = new SharedLookups<>(directory::controllerIndex);
         partitions.useFirstSnapshots(this::firstSnapshot);
     }
 
     /**
      * A group with delays that would start behind unclaimed jobs starts before them instead, and
-     * skips only the other records. Any other group records that it has not claimed them.
+     * skips only the other records. Any other group records that it has not claimed them, in its
+     * snapshot and, for copies, in the topic.
      */
     private CompletableFuture<ShareSnapshot> firstSnapshot(
             long offset, ShareKey key, PartitionLeader leader) {
@@ -123,23 +133,38 @@ public final class QueueHolds implements Holder {
         TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
         HoldPolicy policy = topic == null ? HoldPolicy.OFF : policyOf(topic);
         long from =
-                topic != null && policy.stored().isPresent() && policy.keepsUnclaimed(topic)
+                topic != null
+                                && policy.stored().isPresent()
+                                && policy.keepsUnclaimed(topic, metadata.get())
                         ? policy.releasedEnd(topic, leader)
                         : offset;
-        if (from >= offset) {
+        if (topic == null || from >= offset) {
             return completedFuture(ShareSnapshot.startingAt(offset, epoch));
         }
-        CompletableFuture<Boolean> claims =
-                groups.rules(key.groupId()).delays()
-                        ? groups.readersOf(key.partition(), policy)
-                                .thenApply(readers -> readers.claimedFrom() > from)
-                        : completedFuture(false);
-        return claims.thenApply(
-                jobs ->
-                        ShareSnapshot.startingAt(
-                                jobs ? from : offset,
-                                epoch,
-                                new ShareSnapshot.Skipped(offset, jobs)));
+
+        boolean delays = groups.rules(key.groupId()).delays();
+        int partition = key.partition().partition();
+        ShareSnapshot behindJobs =
+                ShareSnapshot.startingAt(offset, epoch, new ShareSnapshot.Skipped(offset, false));
+        return groups.readersOf(key.partition(), policy)
+                .thenCompose(
+                        readers -> {
+                            long unclaimedEnd = Math.min(offset, readers.claimedFrom());
+                            if (unclaimedEnd <= from) {
+                                return completedFuture(behindJobs);
+                            }
+                            if (delays) {
+                                return completedFuture(
+                                        ShareSnapshot.startingAt(
+                                                from,
+                                                epoch,
+                                                new ShareSnapshot.Skipped(offset, true)));
+                            }
+                            return unclaimedEnd <= policy.skippedEnd(partition)
+                                    ? completedFuture(behindJobs)
+                                    : recorder.recordSkip(topic, partition, unclaimedEnd)
+                                            .thenApply(stored -> behindJobs);
+                        });
     }
 
     private HoldPolicy policyOf(TopicImage topic) {
@@ -340,6 +365,24 @@ public final class QueueHolds implements Holder {
                         .holds(topic, policy, committedEnd);
     }
 
+    @Override
+    public List<Hold> onFollowerCompaction(PartitionLog log, long committedEnd) {
+        MetadataImage image = metadata.get();
+        if (image.topic(log.partition().topicId()).filter(TopicImage::internal).isPresent()) {
+            return List.of();
+        }
+        long end =
+                following
+                        .computeIfAbsent(
+                                Replica.of(log, image),
+                                first -> new CheckedEnd(controllerIndex::next))
+                        .advance(committedEnd, image.index());
+        return Stream.concat(
+                        Stream.of(new Hold(Hold.Kind.UNCHECKED, "", end)),
+                        onCompaction(log, end).stream())
+                .toList();
+    }
+
     /** For the topic's producers, from any node. */
     public CompletableFuture<SchedulingLimits> limitsOf(TopicImage topic, TopicSettings settings) {
         return groups.find()
@@ -352,7 +395,7 @@ public final class QueueHolds implements Holder {
                                     JobLifetime.of(
                                             topic,
                                             settings,
-                                            hasGroup || policy.keepsUnclaimed(topic)
+                                            hasGroup || policy.keepsUnclaimed(topic, lookup.image())
                                                     ? policy
                                                     : HoldPolicy.OFF);
                             boolean unlimited =
@@ -384,12 +427,12 @@ public final class QueueHolds implements Holder {
     public void cleanUp() {
         expiring.keySet().removeIf(leader -> !leader.isLeading());
         MetadataImage image = metadata.get();
-        compacting
-                .keySet()
-                .removeIf(
-                        replica ->
-                                replica.leaderEpoch() < 0
-                                        || !replica.equals(Replica.of(replica.log(), image)));
+        Predicate<Replica> ended =
+                replica ->
+                        replica.leaderEpoch() < 0
+                                || !replica.equals(Replica.of(replica.log(), image));
+        compacting.keySet().removeIf(ended);
+        following.keySet().removeIf(ended);
         recorder.recordAll();
     }
 }

@@ -154,7 +154,11 @@ final class RetentionHolds {
         }
 
         Scope scope =
-                !hasJobs ? Scope.SAMPLE : policy.keepsUnclaimed(topic) ? Scope.ALL : Scope.RECENT;
+                !hasJobs
+                        ? Scope.SAMPLE
+                        : policy.keepsUnclaimed(topic, readers.lookup().image())
+                                ? Scope.ALL
+                                : Scope.RECENT;
         long overdueEnd = policy.strict() ? 0 : expiry.forcedEnd();
         return completedFuture(topic)
                 .thenApplyAsync(

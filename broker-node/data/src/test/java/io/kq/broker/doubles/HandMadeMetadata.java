@@ -242,6 +242,11 @@ public final class HandMadeMetadata implements MetadataSource {
         change(i -> ImageTransition.applyStrictly(i, List.of(level)).after());
     }
 
+    /** Applies any record. */
+    public void apply(MetadataRecord record) {
+        change(i -> ImageTransition.applyStrictly(i, List.of(record)).after());
+    }
+
     /** The topic is gone. */
     public void delete(String name) {
         change(i -> with(i, i.brokers(), i.topics().minus(name)));

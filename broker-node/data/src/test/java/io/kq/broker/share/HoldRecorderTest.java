@@ -11,16 +11,26 @@ import io.kq.broker.share.HoldingGroups.Knowledge;
 import io.kq.broker.share.HoldingGroups.Lookup;
 import io.kq.metadata.group.ShareStart;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
+import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.mirror.MirrorLink;
+import io.kq.protocol.mirror.MirrorSelection;
+import io.kq.protocol.mirror.MirroredTopic;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a topic records about its holders. */
 class HoldRecorderTest {
@@ -105,6 +115,49 @@ class HoldRecorderTest {
                 .isEqualTo(held + ",group=a,released=0:9@1/1:5@2");
         assertThat(JobHolders.merge("origin=other@1,hold.ms=1,released=0:9@1", held))
                 .isEqualTo(held);
+    }
+
+    @Test
+    void aSkipChangesNothingElseAndOutlastsOtherWrites() {
+        String held = ORIGIN + ",hold.ms=500,group=a";
+        String skipped = JobHolders.merge(held, JobHolders.skip(1, 9));
+
+        assertThat(skipped).isEqualTo(held + ",skipped=1:9");
+        assertThat(JobHolders.merge(skipped, held)).isEqualTo(skipped);
+        assertThat(JobHolders.merge(skipped, JobHolders.skip(129, 5))).isEqualTo(skipped);
+        assertThat(JobHolders.parse(skipped).orElseThrow().skippedEnd(129)).isEqualTo(9);
+        assertThat(JobHolders.merge("", JobHolders.skip(1, 9))).isEmpty();
+        assertThat(changes(topic("origin=other@1,hold.ms=500,skipped=1:9"), 0))
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500,skipped=1:9"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, true", "work.*, false"})
+    void anOldStandbyKeepsTheJobsOfTheGroupsThatItsMirrorCopies(String excluded, boolean keeps) {
+        metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6));
+        UUID id = topic("origin=other@1,hold.ms=500,group=workers").id();
+        MirrorSelection selection =
+                new MirrorSelection(
+                        List.of(), List.of(), List.of(), List.of(excluded), Set.of(), false, 0);
+        metadata.apply(
+                new MirrorChanged(
+                        new MirrorLink("dr", "source", 1, selection, MirrorLink.State.ACTIVE, 0)));
+        metadata.apply(
+                new MirrorChanged(
+                        new MirroredTopic(
+                                id,
+                                "dr",
+                                "source-id",
+                                0,
+                                0,
+                                false,
+                                MirroredTopic.State.MIRRORING,
+                                List.of())));
+        TopicImage standby = metadata.image().topic(id).orElseThrow();
+        HoldPolicy policy = HoldPolicy.of(standby, metadata.image(), 500);
+
+        assertThat(policy.keepsUnclaimed(standby, metadata.image())).isEqualTo(keeps);
+        assertThat(policy.awaitsGroups(standby, metadata.image(), 30 * DAY)).isEqualTo(keeps);
     }
 
     @Test

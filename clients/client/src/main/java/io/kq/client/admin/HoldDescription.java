@@ -16,6 +16,7 @@ import java.util.OptionalLong;
  * @param compaction whether the hold blocks compaction rather than retention
  * @param bytes the size of the leader's segments that are waiting for the hold to end
  * @param release the command that ends the hold, or that shows what it waits for
+ * @param consequence what is lost by running that command; empty if nothing is
  */
 public record HoldDescription(
         TopicPartition partition,
@@ -24,4 +25,5 @@ public record HoldDescription(
         OptionalLong offset,
         boolean compaction,
         long bytes,
-        String release) {}
+        String release,
+        String consequence) {}

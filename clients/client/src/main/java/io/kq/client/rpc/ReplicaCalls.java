@@ -122,7 +122,8 @@ public final class ReplicaCalls {
                 one.hasOffset() ? OptionalLong.of(one.getOffset()) : OptionalLong.empty(),
                 one.getCompaction(),
                 one.getBytes(),
-                one.getRelease());
+                one.getRelease(),
+                one.getConsequence());
     }
 
     private static TierDescription tier(String topic, PartitionTier one) {

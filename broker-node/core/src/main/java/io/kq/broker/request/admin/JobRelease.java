@@ -189,7 +189,15 @@ public final class JobRelease implements GroupAdmin.Holds {
                         : List.of();
         return ends.of(ids, image)
                 .thenApply(offsets -> releases(ids, offsets, image, topic.name()))
-                .thenApply(at -> new JobHolders(origin, before.holdMillis(), groups, at).format())
+                .thenApply(
+                        at ->
+                                new JobHolders(
+                                                origin,
+                                                before.holdMillis(),
+                                                groups,
+                                                at,
+                                                before.skipped())
+                                        .format())
                 .thenApply(value -> Optional.of(requireShort(value, topic.name())));
     }
 

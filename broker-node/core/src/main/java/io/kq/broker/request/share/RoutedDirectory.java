@@ -29,6 +29,11 @@ record RoutedDirectory(ShareHost host, ShareRouter router) implements QueueHolds
     }
 
     @Override
+    public CompletableFuture<Long> controllerIndex() {
+        return host.controllerIndex().get();
+    }
+
+    @Override
     public CompletableFuture<Long> startOffset(ShareKey key, ShareStart start) {
         return router.describe(key.groupId(), Map.of(key.partition(), start))
                 .thenApply(

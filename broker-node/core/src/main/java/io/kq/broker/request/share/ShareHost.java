@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicCreator creates a topic with the node's identity, unless it exists
  * @param topicConfigurer changes a topic's configs with the node's identity
+ * @param controllerIndex asks the active controller for the index of its metadata
  * @param allStarts asks a group's coordinator for the start offsets and state epochs of all its
  *     partitions
  * @param members asks a group's coordinator for the ids of its members
@@ -51,6 +52,7 @@ public record ShareHost(
         LogOperations logs,
         Function<CreateTopic, CompletableFuture<?>> topicCreator,
         Function<AlterTopicConfigs, CompletableFuture<?>> topicConfigurer,
+        Supplier<CompletableFuture<Long>> controllerIndex,
         ShareStarts starts,
         Function<String, CompletableFuture<Map<TopicIdPartition, ShareStart>>> allStarts,
         Function<String, CompletableFuture<Set<String>>> members,

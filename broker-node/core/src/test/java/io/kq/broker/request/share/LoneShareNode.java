@@ -43,6 +43,9 @@ final class LoneShareNode implements AutoCloseable {
     /** The coordinator responds once this is complete. */
     volatile CompletableFuture<?> coordinator = completedFuture(null);
 
+    /** The index of the controller's metadata. */
+    volatile CompletableFuture<Long> controllerIndex = completedFuture(0L);
+
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
     LoneShareNode(
@@ -97,6 +100,7 @@ final class LoneShareNode implements AutoCloseable {
                                 logs,
                                 topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
                                 change -> completedFuture(null),
+                                () -> controllerIndex,
                                 (groupId, ids) ->
                                         coordinator.thenApply(ready -> Map.copyOf(starts)),
                                 groupId -> coordinator.thenApply(ready -> Map.copyOf(starts)),

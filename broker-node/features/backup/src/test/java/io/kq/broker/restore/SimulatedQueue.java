@@ -145,6 +145,11 @@ final class SimulatedQueue implements QueueHolds.Directory {
                 new RejectedException(ErrorCode.NOT_CONTROLLER, "There is no controller."));
     }
 
+    @Override
+    public CompletableFuture<Long> controllerIndex() {
+        return CompletableFuture.completedFuture(node.metadata.image().index());
+    }
+
     private StoreBudget budget(Store store) {
         return new StoreBudget(store, 1 << 20, StoreHeap.UNLIMITED, node.clock);
     }

@@ -10,6 +10,7 @@ import io.kq.v1.DescribeHoldsResponse;
 import io.kq.v1.PartitionHold;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -71,15 +72,16 @@ record HoldPages(PartitionPage page, RequestContext context) {
                         .setName(visible ? hold.name() : "")
                         .setCompaction(status.compaction())
                         .setBytes(status.bytes())
-                        .setRelease(visible ? release(hold) : "");
+                        .setRelease(visible ? release(hold, status.id().partition()) : "")
+                        .setConsequence(visible ? consequence(hold) : "");
         if (hold.offset() != Hold.NO_RECORD) {
             proto.setOffset(hold.offset());
         }
         return proto.build();
     }
 
-    /** The other holds end by themselves once their cause is repaired. */
-    private String release(Hold hold) {
+    /** A holder that cannot be asked cannot be released either. */
+    private String release(Hold hold, int partition) {
         String topic = option("--topic", page.topic().name());
         return switch (hold.kind()) {
             case SHARE_GROUP ->
@@ -95,7 +97,38 @@ record HoldPages(PartitionPage page, RequestContext context) {
                     "kq mirror "
                             + (page.topic().isReadOnly() ? "describe " : "resume ")
                             + hold.name();
-            case BACKUP, REPLICA, UNCHECKED -> "kq cluster health";
+            case BACKUP ->
+                    "kq configs --alter " + topic + " --add-config remote.backup.enable=false";
+            case REPLICA ->
+                    "kq reassign --execute "
+                            + topic
+                            + " --partition "
+                            + partition
+                            + " --replicas "
+                            + otherReplicas(partition, hold.name());
+            case UNCHECKED -> "kq cluster health";
+        };
+    }
+
+    private String otherReplicas(int partition, String brokerId) {
+        return page.topic().partitions().get(partition).replicas().stream()
+                .map(String::valueOf)
+                .filter(id -> !id.equals(brokerId))
+                .collect(Collectors.joining(","));
+    }
+
+    private static String consequence(Hold hold) {
+        return switch (hold.kind()) {
+            case SHARE_GROUP ->
+                    hold.isKnown() ? "The group's unfinished jobs in this topic never run." : "";
+            case UNCLAIMED_JOBS -> "The topic's unclaimed jobs never run.";
+            case BACKUP ->
+                    "Deletes the topic's backup, so it cannot be restored. Otherwise the hold ends"
+                            + " with the next restore point.";
+            case REPLICA ->
+                    "Leaves the partition with one replica fewer, and pins it. Otherwise the hold"
+                            + " ends when the replica is in sync.";
+            case MIRROR, UNCHECKED -> "";
         };
     }
 

@@ -16,6 +16,7 @@ import io.kq.client.KqShareConsumer;
 import io.kq.client.ProducerConfig;
 import io.kq.client.admin.ConfigResource;
 import io.kq.client.admin.SchedulingLimits;
+import io.kq.client.admin.TopicRestore;
 import io.kq.client.share.ShareConfig;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.record.BatchRecord;
@@ -321,6 +322,33 @@ class ScheduledJobsIT {
         assertThat(offset(queue, OffsetSpec.forTimestamp(0))).isLessThanOrEqualTo(2);
         assertThat(admin.describeHolds(name).join())
                 .anySatisfy(hold -> assertThat(hold.offset()).hasValue(2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void skippedJobsStayUnclaimedInARestoredTopic(boolean delaysFirst) throws Exception {
+        String name = "restored-" + delaysFirst;
+        JobQueue queue = new JobQueue(cluster, admin, name).create(1, TIERED, SMALL_SEGMENTS);
+        send(queue, "reminder", inMillis(-1_000));
+        assertThat(joinLate(queue, name)).isEmpty();
+        if (delaysFirst) {
+            latestQueue(name);
+        }
+
+        admin.deleteTopic(name).join();
+        admin.deletedTopics().restore(TopicRestore.of(name)).join();
+        latestQueue(name).configure(ConfigResource.topic(name), "retention.ms=100");
+        awaitRetention("after-" + name);
+
+        assertThat(offset(queue, OffsetSpec.earliest())).isZero();
+        eventually("the hold", () -> holdersOf(queue).contains("unclaimed_jobs"));
+
+        queue.subscribe();
+        long end = offset(queue, OffsetSpec.latest());
+        try (JobWorkers workers = new JobWorkers(queue, Client.GRPC, 1, Duration.ZERO)) {
+            eventually("the job", () -> workers.offsets().contains(0L));
+            eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == end);
+        }
     }
 
     @Test
