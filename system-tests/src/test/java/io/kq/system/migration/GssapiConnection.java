@@ -115,7 +115,8 @@ final class GssapiConnection implements AutoCloseable {
                 .topicMetadata().stream().map(one -> one.topic()).toList();
     }
 
-    private Optional<AbstractResponse> call(AbstractRequest request) throws IOException {
+    /** Empty if the broker closed the connection. */
+    Optional<AbstractResponse> call(AbstractRequest request) throws IOException {
         socket.getOutputStream().write(encoded(request));
         return response(request);
     }
