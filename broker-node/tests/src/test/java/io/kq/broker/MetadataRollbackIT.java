@@ -3,7 +3,6 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.feature.NodeEnvironment;
@@ -11,6 +10,8 @@ import io.kq.broker.feature.StopSequence;
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
+import io.kq.log.inspection.DirectoryReader;
+import io.kq.log.inspection.SegmentOnDisk;
 import io.kq.runtime.Clock;
 import io.kq.runtime.NodeWatch;
 import io.kq.runtime.RandomSource;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -171,14 +173,10 @@ class MetadataRollbackIT {
     @CsvSource({"true, true", "false, true", "false, false"})
     void aPartitionThatIsOlderThanItsUploadsTakesNoWritesUntilTheOperatorChooses(
             boolean tiered, boolean keepsLater) throws Exception {
-        rollBackAllVolumesBehindUploads(tiered);
+        rollBackAllVolumesBehindUploads(tiered, 2);
+        cluster.startNode(0);
 
-        try (var producer =
-                cluster.producer(
-                        Map.of("request.timeout.ms", 1_000, "delivery.timeout.ms", 1_500))) {
-            assertThatThrownBy(() -> producer.send(new ProducerRecord<>("old", new byte[1])).get())
-                    .hasCauseInstanceOf(RetriableException.class);
-        }
+        assertThat(acceptsWrite()).isFalse();
         eventually(
                 "reported",
                 () ->
@@ -197,8 +195,87 @@ class MetadataRollbackIT {
         eventually("no longer reported", () -> !findings().contains("remote_storage_failing"));
     }
 
-    /** The volumes have one record of {@code old}, and the object store has three. */
-    private void rollBackAllVolumesBehindUploads(boolean tiered) throws Exception {
+    /** The unchecked writes get the later uploads' offsets, and can get their leader epoch too. */
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, 3"})
+    void writesDuringAnOutageOfTheStoreAreSetAsideByTheRestore(boolean tiered, int writeCount)
+            throws Exception {
+        rollBackAllVolumesBehindUploads(tiered, 2);
+        Path store = directory.resolve("store");
+        Path away = Files.move(store, directory.resolve("unmounted"));
+        cluster.startNode(0);
+        for (int i = 1; i <= writeCount; i++) {
+            assertThat(append("old")).isEqualTo(i);
+        }
+        Files.move(away, store);
+        eventually("the store has responded", () -> findings().contains("backup_set_aside"));
+        eventually("writes stop", () -> !acceptsWrite());
+
+        cluster.stopNode(0);
+        String file = directory.resolve("last.backup").toString();
+        command(0, "server", "backup", file);
+        command(0, "server", "restore", file, "--execute", "--force");
+        cluster.startNode(0);
+
+        assertThat(append("old")).isEqualTo(3);
+        Path kept =
+                logs(0, "old").stream()
+                        .filter(log -> log.toString().endsWith(".kept"))
+                        .findAny()
+                        .orElseThrow();
+        List<Long> offsets = new ArrayList<>();
+        for (SegmentOnDisk segment : DirectoryReader.segments(kept)) {
+            assertThat(
+                            DirectoryReader.batches(
+                                    segment, batch -> offsets.add(batch.header().baseOffset())))
+                    .isEmpty();
+        }
+        assertThat(offsets).contains(1L, (long) writeCount);
+    }
+
+    /** It looks like the leftover of a leader that crashed, so the partition carries on. */
+    @Tag("slow")
+    @Test
+    void aSingleLaterUploadIsSetAsideAndReported() throws Exception {
+        rollBackAllVolumesBehindUploads(true, 1);
+        Path store = directory.resolve("store");
+        byte[] later = Files.readAllBytes(objectsAtOffsetOne(store.resolve("topics")).get(0));
+
+        cluster.startNode(0);
+        appendAndAwaitUpload();
+
+        assertThat(objectsAtOffsetOne(store.resolve("set-aside")))
+                .singleElement()
+                .satisfies(copy -> assertThat(copy).hasBinaryContent(later));
+        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrapServers()))) {
+            eventually(
+                    "reported",
+                    () -> admin.healthReport().join().toString().contains("set-aside/uploads/"));
+        }
+    }
+
+    private static List<Path> objectsAtOffsetOne(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> file.getFileName().toString().matches("0+1-.*batches"))
+                    .toList();
+        }
+    }
+
+    private boolean acceptsWrite() {
+        try (var producer =
+                cluster.producer(
+                        Map.of("request.timeout.ms", 1_000, "delivery.timeout.ms", 1_500))) {
+            producer.send(new ProducerRecord<>("old", new byte[1])).get();
+            return true;
+        } catch (ExecutionException | InterruptedException e) {
+            assertThat(e).hasCauseInstanceOf(RetriableException.class);
+            return false;
+        }
+    }
+
+    /** The volumes have one record of {@code old}, and the object store has later ones too. */
+    private void rollBackAllVolumesBehindUploads(boolean tiered, int laterCount) throws Exception {
         cluster =
                 KafkaCluster.start(
                         directory,
@@ -223,12 +300,12 @@ class MetadataRollbackIT {
 
         String before = Files.readString(position);
         cluster.startNode(0);
-        appendAndAwaitUpload();
-        appendAndAwaitUpload();
+        for (int i = 0; i < laterCount; i++) {
+            appendAndAwaitUpload();
+        }
         eventually("a later metadata backup", () -> !Files.readString(position).equals(before));
         cluster.stopNode(0);
         replace(cluster.dataDirectory(0), snapshot);
-        cluster.startNode(0);
     }
 
     private void appendAndAwaitUpload() throws Exception {

@@ -3,7 +3,10 @@ package io.kq.log.producer;
 /** On whose authority a leader appends a batch. */
 public sealed interface AppendOrigin {
     /** A producer, whose batch may continue a transaction but not open one. */
-    AppendOrigin PRODUCER = new Producer();
+    AppendOrigin PRODUCER = new Producer(false);
+
+    /** The same with an id that another cluster has issued, which other producers may have too. */
+    AppendOrigin FOREIGN_PRODUCER = new Producer(true);
 
     /** An operator, with the abort marker for a hanging transaction (KIP-664). */
     AppendOrigin OPERATOR = new Operator();
@@ -11,8 +14,8 @@ public sealed interface AppendOrigin {
     /** The topic's mirror, with batches that have their offsets and the leader's epoch. */
     AppendOrigin MIRROR = new Mirror();
 
-    /** See {@link #PRODUCER}. */
-    record Producer() implements AppendOrigin {}
+    /** See {@link #PRODUCER} and {@link #FOREIGN_PRODUCER}. */
+    record Producer(boolean foreign) implements AppendOrigin {}
 
     /**
      * A producer whose coordinator has confirmed that the partition is in its transaction.

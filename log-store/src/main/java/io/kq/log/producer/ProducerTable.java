@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain AppendOrigin.Continuing continuing} from another log.
  *
  * <p>A batch is a duplicate only of one with the same records: a producer that comes from another
- * cluster can have the id of one that runs here.
+ * cluster can have the id of one that runs here. If its id is known to be {@linkplain
+ * AppendOrigin#FOREIGN_PRODUCER foreign}, the timestamps must match too.
  *
  * <p>A restored topic starts with <em>inherited</em> batches, after which a client may continue its
  * sequence, skip ahead or start at 0. Until its first batch here, such a producer counts as
@@ -91,7 +92,8 @@ public final class ProducerTable {
 
     private Optional<SequencedBatch> judge(
             RecordBatchHeader header, AppendOrigin origin, boolean continuing) {
-        Optional<SequencedBatch> repeated = judgeSequence(header, continuing);
+        Optional<SequencedBatch> repeated =
+                judgeSequence(header, continuing, origin.equals(AppendOrigin.FOREIGN_PRODUCER));
         if (repeated.isEmpty() && (ledger != null || header.isTransactional())) {
             TransactionRules rules = rulesFor(header.producerId());
             rules.check(header, origin);
@@ -170,7 +172,8 @@ public final class ProducerTable {
         return ledger != null && ledger.isOpen(producerId);
     }
 
-    private Optional<SequencedBatch> judgeSequence(RecordBatchHeader header, boolean continuing) {
+    private Optional<SequencedBatch> judgeSequence(
+            RecordBatchHeader header, boolean continuing, boolean foreign) {
         if (!header.isIdempotent()) {
             return Optional.empty();
         }
@@ -200,7 +203,7 @@ public final class ProducerTable {
         // Only a marker is known, and batches before it may have been forgotten.
         return known.lastBatches().isEmpty()
                 ? judgeFirst(header, continuing || forgetful)
-                : judgeNext(header, known);
+                : judgeNext(header, known, foreign);
     }
 
     private static Optional<SequencedBatch> judgeFirst(
@@ -220,13 +223,18 @@ public final class ProducerTable {
                         && next.baseSequence() == Sequence.after(last.lastSequence()));
     }
 
-    private Optional<SequencedBatch> judgeNext(RecordBatchHeader header, ProducerState known) {
+    private Optional<SequencedBatch> judgeNext(
+            RecordBatchHeader header, ProducerState known, boolean foreign) {
         int expected = Sequence.after(known.lastSequence());
         if (header.baseSequence() == expected) {
             return Optional.empty();
         }
         for (SequencedBatch batch : known.lastBatches()) {
             if (batch.baseOffset() >= inheritedEndOffset && batch.hasSequencesOf(header)) {
+                if (foreign && !batch.hasFingerprintOf(header)) {
+                    throw outOfOrder(
+                            header, expected + " or the same records and timestamps as before");
+                }
                 if (batch.mayHaveRecordsOf(header)) {
                     return Optional.of(batch);
                 }

@@ -37,6 +37,11 @@ public record SequencedBatch(
                 || Fingerprint.haveSameRecords(fingerprint, Fingerprint.of(header));
     }
 
+    /** Whether it is known to have the header's records and base timestamp. */
+    boolean hasFingerprintOf(RecordBatchHeader header) {
+        return hasFingerprint() && fingerprint == Fingerprint.of(header);
+    }
+
     boolean hasFingerprint() {
         return fingerprint != Fingerprint.UNKNOWN;
     }

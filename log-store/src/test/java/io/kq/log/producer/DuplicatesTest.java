@@ -52,6 +52,23 @@ class DuplicatesTest {
     }
 
     @Test
+    void aRetryUnderAForeignIdNeedsTheSameTimestamp() {
+        table.appended(StampedBatch.byLeaderAt(batch(0, 100, "beat"), 0, 3, 777).header(), 0);
+        restart();
+        AppendOrigin foreign = AppendOrigin.FOREIGN_PRODUCER;
+
+        assertThatThrownBy(() -> table.judge(batch(0, 101, "beat").header(), foreign))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> {
+                            assertThat(e.code()).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE);
+                            assertThat(e.metadata())
+                                    .doesNotContainKey(ProducerTable.SAME_SEQUENCES_AT);
+                        });
+        assertThat(table.judge(batch(0, 100, "beat").header(), foreign)).isPresent();
+    }
+
+    @Test
     void aRetryMatchesABatchWithTheLeadersTimestamp() {
         table.appended(StampedBatch.byLeaderAt(batch(0, 100, "mine"), 0, 3, 777).header(), 0);
 

@@ -1,6 +1,7 @@
 package io.kq.metadata.image;
 
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import io.kq.metadata.record.ChangedDefault;
 
 /**
  * Chooses the range from which a cluster allocates producer ids. Pure.
@@ -58,6 +59,23 @@ public final class ProducerIdRange {
             hash ^= hash >>> Integer.SIZE;
         }
         return START_MIN + Math.floorMod(hash, START_SPREAD);
+    }
+
+    /**
+     * Whether this cluster has never issued the id. False in doubt: an upgraded cluster does not
+     * record which low ids it has issued. An image that lags can be wrong about the newest block.
+     */
+    public static boolean isForeign(long producerId, MetadataImage image) {
+        if (producerId >= image.nextProducerId()) {
+            return true;
+        }
+        long restored = restoredStart(image);
+        if (restored > 0) {
+            return producerId < restored;
+        }
+        return producerId < START_MIN
+                ? image.cluster().hasDefault(ChangedDefault.OWN_PRODUCER_IDS)
+                : producerId < randomStart(image.cluster());
     }
 
     /**

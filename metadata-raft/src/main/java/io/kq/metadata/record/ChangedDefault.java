@@ -37,6 +37,10 @@ public enum ChangedDefault {
             FeatureLevel.METADATA_0_6,
             "A held job stays beyond the hold and `retention.bytes`, unless it has become a dead"
                     + " letter."),
+    OWN_PRODUCER_IDS(
+            FeatureLevel.METADATA_0_6,
+            "A retry under a producer id that Kafka has issued must have the original's"
+                    + " timestamps."),
     UNSUBSCRIBED_OFFSETS_EXPIRE(
             FeatureLevel.METADATA_0_6,
             "`offsets.retention` expires the offsets of topics that a running group has left.");

@@ -55,6 +55,20 @@ class ProducerIdRangeTest {
     }
 
     @Test
+    void onlyAnIdThatItCannotHaveIssuedIsForeign() {
+        long first = ProducerIdRange.next(cluster("c", 1_000), CREATED);
+        MetadataImage upgraded = cluster("c", first + 1_000);
+        MetadataImage restored = cluster("c", CREATED * 1_000 + 1_000);
+
+        assertThat(ProducerIdRange.isForeign(7, upgraded)).isFalse();
+        assertThat(ProducerIdRange.isForeign(first, upgraded)).isFalse();
+        assertThat(ProducerIdRange.isForeign(first - 1, upgraded)).isTrue();
+        assertThat(ProducerIdRange.isForeign(first + 1_000, upgraded)).isTrue();
+        assertThat(ProducerIdRange.isForeign(first, restored)).isTrue();
+        assertThat(ProducerIdRange.isForeign(CREATED * 1_000, restored)).isFalse();
+    }
+
+    @Test
     void anOldClusterIsNotTakenForARestoredOne() {
         long next = ProducerIdRange.next(cluster("c", 1_000), CREATED + 10 * DECADE_MILLIS);
 

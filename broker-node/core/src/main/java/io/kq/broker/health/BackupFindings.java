@@ -1,6 +1,7 @@
 package io.kq.broker.health;
 
 import io.kq.broker.tiering.StoreLock;
+import io.kq.log.remote.format.TierKeys;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.Capability;
 import java.time.Duration;
@@ -95,19 +96,38 @@ public final class BackupFindings {
         return findings;
     }
 
-    /** {@code keys} are those of the metadata backups that the controller has set aside. */
+    /** {@code keys} are those of the metadata backups and uploads that were set aside. */
     public static List<Finding> setAside(List<String> keys) {
-        if (keys.isEmpty()) {
-            return List.of();
+        List<String> uploads =
+                keys.stream().filter(key -> key.startsWith(TierKeys.SET_ASIDE_UPLOADS)).toList();
+        List<String> backups =
+                keys.stream().filter(key -> !key.startsWith(TierKeys.SET_ASIDE_UPLOADS)).toList();
+        List<Finding> findings = new ArrayList<>();
+        if (!backups.isEmpty()) {
+            findings.add(
+                    Finding.of(
+                            FindingKind.BACKUP_SET_ASIDE,
+                            backups.size(),
+                            "The voters have lost metadata that the backup "
+                                    + backups.get(0)
+                                    + " has.",
+                            "Later topics, ACLs and users are missing, and deleted ones are back.",
+                            "to recover them, restore from that object (docs/operate/restore.md)",
+                            "otherwise delete it from the object store"));
         }
-        return List.of(
-                Finding.of(
-                        FindingKind.BACKUP_SET_ASIDE,
-                        keys.size(),
-                        "The voters have lost metadata that the backup " + keys.get(0) + " has.",
-                        "Later topics, ACLs and users are missing, and deleted ones are back.",
-                        "to recover them, restore from that object (docs/operate/restore.md)",
-                        "otherwise delete it from the object store"));
+        if (!uploads.isEmpty()) {
+            findings.add(
+                    Finding.of(
+                            FindingKind.BACKUP_SET_ASIDE,
+                            uploads.size(),
+                            "A partition has lost records that the object "
+                                    + uploads.get(0)
+                                    + " has.",
+                            "New records get their offsets.",
+                            "read them, and produce them again (docs/operate/restore.md)",
+                            "then delete the objects under " + TierKeys.SET_ASIDE_UPLOADS));
+        }
+        return findings;
     }
 
     public static Finding locked() {

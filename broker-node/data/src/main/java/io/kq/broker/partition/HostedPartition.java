@@ -413,7 +413,7 @@ final class HostedPartition {
             alignment.end();
             current = createLeader(opened, partition.leaderEpoch(), partition.history(), isr);
             current.reads().setTier(tier);
-            current.setWriteCheck(alignment::checkMayWrite);
+            current.setWriteBlock(alignment.writeBlock());
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
                     name,

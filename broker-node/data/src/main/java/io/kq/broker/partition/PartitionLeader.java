@@ -32,6 +32,7 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.Invariant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
@@ -62,7 +63,7 @@ public final class PartitionLeader implements PartitionRoute {
     private final GuardedLeaderCore core;
     private final Clock clock;
     private final Alarm timer;
-    private Runnable writeCheck = () -> {};
+    private WriteBlock writeBlock;
 
     /** Whether the topic has {@code flush=fsync}. Set just before the state is told. */
     private volatile boolean fsync;
@@ -102,6 +103,7 @@ public final class PartitionLeader implements PartitionRoute {
         this.core = new GuardedLeaderCore(core, log.breaker());
         this.proposals = proposals;
         this.clock = clock;
+        this.writeBlock = new WriteBlock(PartitionTier.none(log.partition()));
         this.state = initialState;
         this.followers = new ReplicaLinks(partition, initialState.term().leaderEpoch());
         this.reads =
@@ -197,9 +199,14 @@ public final class PartitionLeader implements PartitionRoute {
         return outcomes.size();
     }
 
-    /** {@code check} rejects a write by throwing. Set before the leader is published. */
-    void setWriteCheck(Runnable check) {
-        writeCheck = check;
+    /** Set before the leader is published. */
+    void setWriteBlock(WriteBlock block) {
+        writeBlock = block;
+    }
+
+    /** Stops writes if the store has later uploads than the metadata, and else resumes them. */
+    public void onStoreCompared(long generation, Optional<String> laterUploads) {
+        writeBlock.update(generation, laterUploads);
     }
 
     /**
@@ -225,7 +232,7 @@ public final class PartitionLeader implements PartitionRoute {
 
     private void checkMayAppend(PendingAppend offer) {
         checkLeading();
-        writeCheck.run();
+        writeBlock.check(partition);
         Admission admission = Admission.of(state, offer.wanted() == Acks.ALL, offer.needsMinIsr());
         if (admission != Admission.TAKEN) {
             throw Refusals.of(admission, partition, state.isr());

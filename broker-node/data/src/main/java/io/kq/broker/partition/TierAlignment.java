@@ -59,21 +59,12 @@ final class TierAlignment {
 
     private int alignedEpoch = -1;
 
-    /**
-     * Whether the object store is known to have no uploads that the metadata lacks. That can change
-     * only across a restart of the node.
-     */
+    /** An election need not wait for the store again. The tier's writer repeats the check. */
     private boolean storeChecked;
 
     private boolean checkedAsFollower;
 
-    /**
-     * The uploads that the metadata lacks, as found by the last check of the object store; null if
-     * there are none. Any thread.
-     */
-    private volatile @Nullable LaterUploads laterUploads;
-
-    private record LaterUploads(long generation, String reason) {}
+    private final WriteBlock writeBlock;
 
     /** Whether the log is being replaced. Read by any thread. */
     private volatile boolean restarting;
@@ -88,6 +79,7 @@ final class TierAlignment {
             Consumer<PartitionLog> onRestarted) {
         this.name = name;
         this.tier = tier;
+        this.writeBlock = new WriteBlock(tier);
         this.loop = loop;
         this.onRestarted = onRestarted;
     }
@@ -118,7 +110,7 @@ final class TierAlignment {
         if (attemptEpoch == epoch || !current) {
             return;
         }
-        if (pointer.isPresent() && !storeChecked) {
+        if (pointer.isPresent() && (!storeChecked || writeBlock.isSet())) {
             attemptEpoch = epoch;
             checkStore(log, pointer.get(), epoch, files);
         } else if (pointer.isPresent()) {
@@ -159,35 +151,17 @@ final class TierAlignment {
 
     private void onStoreChecked(
             TierPointer pointer, boolean answered, @Nullable Throwable failure) {
-        if (failure != null) {
-            laterUploads =
-                    new LaterUploads(
-                            pointer.generation(),
-                            String.valueOf(Causes.rejection(failure).getMessage()));
-        } else if (answered) {
-            laterUploads = null;
+        if (failure != null || answered) {
+            writeBlock.update(
+                    pointer.generation(),
+                    Optional.ofNullable(failure)
+                            .map(cause -> String.valueOf(Causes.rejection(cause).getMessage())));
         }
-        storeChecked = laterUploads == null;
+        storeChecked = true;
     }
 
-    /**
-     * Rejects writes while the object store has uploads that the metadata lacks, because restoring
-     * those would replace the new records. Any thread.
-     *
-     * @throws RejectedException NOT_READY
-     */
-    void checkMayWrite() {
-        LaterUploads later = laterUploads;
-        if (later != null
-                && tier.image()
-                        .get()
-                        .tiers()
-                        .pointer(tier.id())
-                        .filter(now -> now.generation() == later.generation())
-                        .isPresent()) {
-            throw new RejectedException(
-                    ErrorCode.NOT_READY, name + " takes no writes: " + later.reason());
-        }
+    WriteBlock writeBlock() {
+        return writeBlock;
     }
 
     /**
@@ -195,7 +169,7 @@ final class TierAlignment {
      * check. A failure is ignored, because it may only mean that this node's image lags.
      */
     void checkStoreAsFollower() {
-        if (storeChecked || checkedAsFollower || laterUploads != null) {
+        if (storeChecked || checkedAsFollower) {
             return;
         }
         checkedAsFollower = true;
@@ -207,7 +181,7 @@ final class TierAlignment {
         var unused =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer.get())
-                        .thenRun(() -> loop.submit(() -> storeChecked = laterUploads == null));
+                        .thenRun(() -> loop.submit(() -> storeChecked = true));
     }
 
     /**
@@ -344,7 +318,7 @@ final class TierAlignment {
      */
     void end() {
         alignedEpoch = leaderEpoch;
-        storeChecked = laterUploads == null;
+        storeChecked = true;
     }
 
     private void retryLater(RejectedException failure, int epoch, FollowerFiles files) {

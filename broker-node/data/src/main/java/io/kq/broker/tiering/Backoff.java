@@ -1,5 +1,7 @@
 package io.kq.broker.tiering;
 
+import io.kq.log.remote.ObjectStoreException;
+import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,6 +15,7 @@ final class Backoff {
 
     private final String task;
     private int earlierFailures;
+    private boolean storeFailed;
     private Moment failedAt = new Moment(0, 0);
     private volatile Optional<String> error = Optional.empty();
 
@@ -30,7 +33,14 @@ final class Backoff {
         return error.isEmpty() || now.isAtLeast(DELAYS.delay(earlierFailures), failedAt);
     }
 
+    /** Whether the last attempt failed in a request to the store, at least so long ago. */
+    boolean isOutageOlderThan(Duration age, Moment now) {
+        return storeFailed && now.isAtLeast(age, failedAt);
+    }
+
     void failed(Throwable failure, Moment now) {
+        storeFailed =
+                failure instanceof ObjectStoreException request && !StoredTier.isDamage(request);
         String message = String.valueOf(failure.getMessage());
         if (error.isEmpty()) {
             LOG.warn("Failed to {}, retrying reason={}", task, message);

@@ -91,6 +91,11 @@ record LeadersLog(PartitionLeader leader) implements LedLog {
     }
 
     @Override
+    public void onStoreCompared(long generation, Optional<String> laterUploads) {
+        leader.onStoreCompared(generation, laterUploads);
+    }
+
+    @Override
     public void deleteBefore(long offset) {
         leader.reads().trimming().deleteBefore(offset);
     }

@@ -50,6 +50,9 @@ interface LedLog {
             RetentionPolicy policy, Holder.Search<ObjectStoreException> search)
             throws ObjectStoreException;
 
+    /** As {@link io.kq.broker.partition.PartitionLeader#onStoreCompared}. */
+    void onStoreCompared(long generation, Optional<String> laterUploads);
+
     /** Deletes the records before an offset on all replicas. */
     void deleteBefore(long offset);
 }

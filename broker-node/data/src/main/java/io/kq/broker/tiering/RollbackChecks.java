@@ -27,6 +27,9 @@ final class RollbackChecks {
 
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
+    /** A throttled store can respond just often enough, with thousands of checks waiting. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(15);
+
     private final TierServices services;
     private final StoreOwnership ownership;
     private final Executor workers;
@@ -39,6 +42,7 @@ final class RollbackChecks {
     private record Check(
             TopicIdPartition partition,
             TierPointer pointer,
+            long begunNanos,
             CompletableFuture<Boolean> result,
             AtomicBoolean running) {}
 
@@ -57,25 +61,37 @@ final class RollbackChecks {
         if (pending.isEmpty()) {
             progressNanos = clock.nanoTime();
         }
-        Check check = new Check(partition, pointer, new CompletableFuture<>(), new AtomicBoolean());
+        Check check =
+                new Check(
+                        partition,
+                        pointer,
+                        clock.nanoTime(),
+                        new CompletableFuture<>(),
+                        new AtomicBoolean());
         pending.add(check);
         submit(check);
         return check.result();
     }
 
-    /** Repeats the checks that have failed, or gives all up. */
+    /** Repeats the checks that have failed, and leaves overdue ones to the tiers' writers. */
     void tick() {
-        if (pending.isEmpty() || clock.nanoTime() - progressNanos < SILENCE_MAX.toNanos()) {
-            pending.forEach(this::submit);
-            return;
-        }
-        LOG.warn(
-                "Failed to compare the object store with the metadata, serving without that"
-                        + " partitions={}",
-                pending.size());
+        long nowNanos = clock.nanoTime();
+        boolean silent = nowNanos - progressNanos >= SILENCE_MAX.toNanos();
+        int overdue = 0;
         for (Check check : List.copyOf(pending)) {
-            pending.remove(check);
-            check.result().complete(false);
+            if (silent || nowNanos - check.begunNanos() >= WAIT_MAX.toNanos()) {
+                pending.remove(check);
+                check.result().complete(false);
+                overdue++;
+            } else {
+                submit(check);
+            }
+        }
+        if (overdue > 0) {
+            LOG.warn(
+                    "Failed to compare the object store with the metadata, serving without that"
+                            + " partitions={}",
+                    overdue);
         }
     }
 

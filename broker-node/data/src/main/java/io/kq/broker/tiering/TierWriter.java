@@ -19,6 +19,7 @@ import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.work.WorkAge;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Invariants: at most one commit is pending, and retention deletes only committed records.
  */
 final class TierWriter {
+
+    private static final Duration FIRST_CHECK_RETRY = Duration.ofSeconds(2);
 
     private final LedLog log;
     private final TierServices services;
@@ -136,7 +139,7 @@ final class TierWriter {
                 .ifPresent(policy -> retentionChanges.observe(policy, now));
         if (topic.isEmpty()
                 || !log.isLeading()
-                || !(backoff.isOver(now) || commit.isOverdue(now))) {
+                || !(backoff.isOver(now) || commit.isOverdue(now) || isFirstCheckDue(now))) {
             return;
         }
         Optional<TierPointer> pointer = image.tiers().pointer(log.id());
@@ -249,6 +252,11 @@ final class TierWriter {
             commit.advanceStart(offset, now);
         }
         return commit.exists();
+    }
+
+    /** Writes go on unchecked until the store responds, so an outage gets only a short backoff. */
+    private boolean isFirstCheckDue(Moment now) {
+        return listed == null && backoff.isOutageOlderThan(FIRST_CHECK_RETRY, now);
     }
 
     private boolean isStoreCheckDue(TierPointer pointer, Moment now) {
@@ -372,13 +380,13 @@ final class TierWriter {
 
     /** Returns false if this cluster does not own the store. */
     private boolean checkStore(TopicImage topic, TierPointer pointer, Moment now)
-            throws ObjectStoreException {
+            throws IOException {
         if (!ownership.check(now)) {
             return false;
         }
         cache.clear();
         StoredTier stored = stored(pointer);
-        boolean hasLeftover = stored.requireNotAhead(pointer);
+        boolean hasLeftover = compareWithStore(stored, pointer);
         repair.check(stored, topic.name(), pointer, now);
         // A rebuilt manifest can list an object that the manifest of a waiting sweep does not.
         if (listed == null
@@ -390,6 +398,7 @@ final class TierWriter {
         }
         // After a rollback, a restore would take it for the offsets that this leader writes.
         if (hasLeftover) {
+            new LaterUploads(services.store(), stored.keys(), pointer).preserveMissingFrom(log);
             sweep.supersede(pointer.sequence() + 1);
         }
         // An empty tier's manifest is replaced unread: it may be the lost one whose records
@@ -399,6 +408,20 @@ final class TierWriter {
                 TierPointer.initial(
                         pointer.generation(), unread ? 0 : stored.manifest(pointer).startOffset());
         return true;
+    }
+
+    /** As {@link StoredTier#requireNotAhead}. The election may not have waited for the store. */
+    private boolean compareWithStore(StoredTier stored, TierPointer pointer)
+            throws ObjectStoreException {
+        try {
+            boolean hasLeftover = stored.requireNotAhead(pointer);
+            log.onStoreCompared(pointer.generation(), Optional.empty());
+            return hasLeftover;
+        } catch (RejectedException ahead) {
+            log.onStoreCompared(
+                    pointer.generation(), Optional.of(String.valueOf(ahead.getMessage())));
+            throw ahead;
+        }
     }
 
     private void rebuild(TierPointer pointer, Moment now) throws IOException {

@@ -25,6 +25,9 @@ record NoTransactions(PartitionLog log) implements TransactionLog {
     @Override
     public List<AppendOutcome> append(
             List<BatchBytes> batches, AppendOrigin origin, int leaderEpoch, long nowMillis) {
+        if (origin instanceof AppendOrigin.Producer) {
+            return log.appendRun(batches, leaderEpoch, nowMillis);
+        }
         throw new UnsupportedOperationException();
     }
 

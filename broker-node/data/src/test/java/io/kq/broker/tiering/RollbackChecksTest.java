@@ -64,6 +64,23 @@ class RollbackChecksTest {
     }
 
     @Test
+    void aStoreThatRespondsOnlyNowAndThenDelaysAnElectionByFifteenSeconds() {
+        setDown(true);
+        CompletableFuture<Boolean> result = checks.begin(PARTITION, POINTER);
+
+        for (int second = 0; second < 15; second++) {
+            assertThat(result).isNotDone();
+            setDown(false);
+            assertThat(checks.begin(PARTITION, POINTER)).isCompletedWithValue(true);
+            setDown(true);
+            clock.advance(Duration.ofSeconds(1));
+            checks.tick();
+        }
+
+        assertThat(result).isCompletedWithValue(false);
+    }
+
+    @Test
     void anOutageDelaysAnElectionByFiveSeconds() {
         setDown(true);
         CompletableFuture<Boolean> result = checks.begin(PARTITION, POINTER);

@@ -162,6 +162,9 @@ final class SimulatedLog implements LedLog {
     }
 
     @Override
+    public void onStoreCompared(long generation, Optional<String> laterUploads) {}
+
+    @Override
     public void deleteBefore(long offset) {
         start = Math.max(start, offset);
     }

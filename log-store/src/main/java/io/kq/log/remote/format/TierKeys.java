@@ -22,6 +22,9 @@ public record TierKeys(TopicIdPartition partition, long generation) {
     /** A reclaim moves another cluster's objects under this prefix. */
     public static final String SET_ASIDE = "set-aside/";
 
+    /** A leader copies uploads under this prefix if its log lacks their records. */
+    public static final String SET_ASIDE_UPLOADS = SET_ASIDE + "uploads/";
+
     private static final String WRITER = "(0\\d{19})-(\\d{1,10})-[0-9a-f]{16}";
     private static final Pattern ENTRY =
             Pattern.compile("(0\\d{19})-" + WRITER + "\\.(?:batches|page)");

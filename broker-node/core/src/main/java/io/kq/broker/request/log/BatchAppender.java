@@ -7,11 +7,13 @@ import io.kq.broker.partition.ack.PendingAppend;
 import io.kq.broker.request.LogTraffic;
 import io.kq.log.producer.AppendOrigin;
 import io.kq.log.producer.ProducerTable;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.BatchBytes;
+import io.kq.protocol.record.RecordBatchHeader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +119,7 @@ public final class BatchAppender {
                         append.timeoutNanos(),
                         acks == Acks.NONE ? null : append.listener(),
                         rules.needsMinIsr(acks),
-                        AppendOrigin.PRODUCER);
+                        originOf(stored.header()));
         TransactionClaim transaction = append.transaction();
         if (transaction != null && gate.mustHold(leader, stored.header())) {
             flush(leader);
@@ -166,6 +168,16 @@ public final class BatchAppender {
         if (write.offers().size() == WRITE_BATCHES_MAX) {
             flush(leader, write);
         }
+    }
+
+    /** A transaction's coordinator confirms its producer, so that id is this cluster's. */
+    private AppendOrigin originOf(RecordBatchHeader header) {
+        return header.isIdempotent()
+                        && !header.isTransactional()
+                        && ProducerIdRange.isForeign(
+                                header.producerId(), resources.metadata().image())
+                ? AppendOrigin.FOREIGN_PRODUCER
+                : AppendOrigin.PRODUCER;
     }
 
     /**

@@ -38,7 +38,7 @@ public record PendingAppend(
     public static List<AppendOutcome> append(
             List<PendingAppend> offers, PartitionLog log, int leaderEpoch, long nowMillis) {
         AppendOrigin origin = offers.get(0).origin;
-        return origin instanceof AppendOrigin.Producer
+        return origin.equals(AppendOrigin.PRODUCER)
                 ? log.appendRun(batches(offers), leaderEpoch, nowMillis)
                 : log.transactions().append(batches(offers), origin, leaderEpoch, nowMillis);
     }

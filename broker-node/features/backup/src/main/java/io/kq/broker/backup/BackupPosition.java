@@ -64,12 +64,12 @@ record BackupPosition(StoredBackups backups) {
         }
     }
 
-    /** The keys of the copies that {@link #preserveIfAhead} has made, and nobody has deleted. */
+    /** The keys of the backups and uploads that were set aside, and that nobody has deleted. */
     List<String> preserved(ClusterInfo cluster) throws ObjectStoreException {
-        return backups
-                .store()
-                .listAll(TierKeys.SET_ASIDE + StoredBackups.prefixOf(cluster.id()))
-                .stream()
+        String prefix = TierKeys.SET_ASIDE + StoredBackups.prefixOf(cluster.id());
+        return Stream.concat(
+                        backups.store().listAll(prefix).stream(),
+                        backups.store().listAll(TierKeys.SET_ASIDE_UPLOADS).stream())
                 .map(StoredObject::key)
                 .toList();
     }

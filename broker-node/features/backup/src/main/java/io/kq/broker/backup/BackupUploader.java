@@ -84,7 +84,7 @@ public final class BackupUploader {
     }
 
     /**
-     * The keys of backups with metadata that the quorum has lost; empty on other nodes. Any thread.
+     * The keys of backups and uploads that the cluster has lost; empty on other nodes. Any thread.
      */
     public List<String> setAside() {
         return setAside;
@@ -158,8 +158,8 @@ public final class BackupUploader {
         BackupPosition position = new BackupPosition(backups);
         if (uploaded == null) {
             position.preserveIfAhead(image.cluster());
-            setAside = position.preserved(image.cluster());
         }
+        setAside = position.preserved(image.cluster());
         if (groups == null) {
             groups = backups.newestGroupsOf(metadata.clusterId());
         }

@@ -182,6 +182,12 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
                             + TierKeys.SET_ASIDE
                             + " may have these records: delete them yourself.");
         }
+        if (!store.list(TierKeys.SET_ASIDE_UPLOADS, "", 1).isEmpty()) {
+            copies.add(
+                    "The objects under "
+                            + TierKeys.SET_ASIDE_UPLOADS
+                            + " may have these records: delete them yourself.");
+        }
         if (store.keepsVersions()) {
             copies.add(
                     "The bucket has versioning, so the records stay readable in the old versions of"

@@ -9,6 +9,7 @@ import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.schema.PendingRestore;
 import io.kq.log.layout.StoreLayout;
+import io.kq.log.remote.ObjectStore;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.TopicIdPartition;
@@ -117,6 +118,13 @@ public final class ClusterRestore {
         return LeftAside.lastChange(node.raftDirectory())
                 .filter(changed -> changed > point.takenAtMillis())
                 .isPresent();
+    }
+
+    /** Also sets aside the logs whose records the store's later uploads would replace. */
+    ClusterRestore comparedWith(ObjectStore store) throws IOException {
+        List<LeftAside> all = new ArrayList<>(leftAside);
+        all.addAll(DivergedLogs.find(node, backup, store));
+        return new ClusterRestore(argument, backup, node, all, lostCount);
     }
 
     /** The same under the cluster id of a read-only restore. */

@@ -1,5 +1,8 @@
 package io.kq.broker.restore;
 
+import io.kq.log.io.LogFiles;
+import io.kq.log.layout.Checkpoint;
+import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.layout.PartitionProperties;
 import io.kq.log.layout.StoreLayout;
 import io.kq.protocol.TopicIdPartition;
@@ -11,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,13 +23,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A log that a restored cluster does not have on this node. It would be deleted when the node
+ * A log that a restored cluster does not keep on this node. It would be deleted when the node
  * starts, and may be all that is left of a topic that is younger than the backup: so it gets a name
  * that means nothing to a node.
  *
  * @param name of the topic and partition, for people
  */
-record LeftAside(String name, Path directory) {
+record LeftAside(String name, Path directory, String reason) {
 
     private static final String SUFFIX = ".kept";
 
@@ -45,13 +49,24 @@ record LeftAside(String name, Path directory) {
                         PartitionProperties.read(path)
                                 .map(PartitionProperties::topicName)
                                 .orElse("unknown");
-                found.add(new LeftAside(topic + "-" + log.partition(), path));
+                found.add(
+                        new LeftAside(
+                                topic + "-" + log.partition(),
+                                path,
+                                "which the backup does not assign to this node"));
             }
         }
         return found;
     }
 
     void rename() throws IOException {
+        // A node quarantines a replica that its checkpoint lists and its disk lacks.
+        Path file = new StoreLayout(directory.resolve("../..").normalize()).checkpoint();
+        Map<TopicIdPartition, PartitionCheckpoint> listed =
+                new HashMap<>(Checkpoint.read(file).orElse(Checkpoint.empty()).partitions());
+        if (listed.remove(StoreLayout.parse(StoreLayout.nameOf(directory)).orElseThrow()) != null) {
+            new Checkpoint(listed).write(LogFiles.onDisk(), file);
+        }
         rename(directory);
     }
 
@@ -89,6 +104,6 @@ record LeftAside(String name, Path directory) {
 
     @Override
     public String toString() {
-        return name + ", which the backup does not assign to this node (" + directory + ")";
+        return name + ", " + reason + " (" + directory + ")";
     }
 }

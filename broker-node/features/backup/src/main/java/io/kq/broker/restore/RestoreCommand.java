@@ -118,6 +118,9 @@ public final class RestoreCommand {
                 choice.isPresent()
                         ? planFromBucket(choice.get().found(), options)
                         : ClusterRestore.plan(options.file().get(), node);
+        if (configured.isPresent() && !isPoint() && !options.has(Flag.READ_ONLY)) {
+            restore = restore.comparedWith(store());
+        }
         restore.describe(outside.out());
         ClusterBackup restored = restore.backup();
         if (node.isFounder()) {
