@@ -11,15 +11,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The records that turn one state of a classic group into another. Pure. */
+/** Computes the records that turn one state of a classic group into another. Pure. */
 public final class ClassicRecords {
 
     private ClassicRecords() {}
 
     /**
-     * Only the differences: a member that joins again with the same metadata costs no record.
+     * Returns only the differences, so a member that rejoins with the same metadata needs no
+     * record.
      *
-     * @param atMillis when the change happens, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     public static List<ShardRecord> between(
             ClassicGroup before, ClassicGroup after, long atMillis) {

@@ -19,7 +19,9 @@ public record CommittedOffset(
         OffsetAuthor author,
         long keptUntilMillis) {
 
-    /** What Kafka's clients commit to have a partition consumed from its log start offset. */
+    /**
+     * The value that Kafka clients commit to have a partition consumed from its log start offset.
+     */
     public static final long EARLIEST = -2;
 
     /** The heap of one offset without its metadata, including its partition and its map entry. */
@@ -28,24 +30,24 @@ public record CommittedOffset(
     /** The worst case: a string takes one or two bytes of heap per character. */
     private static final int CHARACTER_BYTES = 2;
 
-    /** Without a retention time of its own. */
+    /** Creates an offset without a retention time of its own. */
     public CommittedOffset(
             long offset, int leaderEpoch, String metadata, long atMillis, OffsetAuthor author) {
         this(offset, leaderEpoch, metadata, atMillis, author, 0);
     }
 
-    /** Without a recorded author. */
+    /** Creates an offset whose author is unknown. */
     public CommittedOffset(long offset, int leaderEpoch, String metadata, long atMillis) {
         this(offset, leaderEpoch, metadata, atMillis, OffsetAuthor.UNKNOWN);
     }
 
-    /** The same offset, kept for at least that long after its commit. */
+    /** Returns a copy that does not expire until at least {@code millis} after its commit. */
     public CommittedOffset keptFor(long millis) {
         long until = atMillis + Math.min(millis, Long.MAX_VALUE - atMillis);
         return new CommittedOffset(offset, leaderEpoch, metadata, atMillis, author, until);
     }
 
-    /** Whether it tells consumers where to start. */
+    /** Whether consumers can resume from this offset. Other negative values mean "no offset". */
     public boolean isPosition() {
         return offset >= 0 || offset == EARLIEST;
     }

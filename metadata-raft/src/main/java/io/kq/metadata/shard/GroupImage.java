@@ -40,7 +40,11 @@ public record GroupImage(
                 0);
     }
 
-    /** See {@link Group#asConsumer}. */
+    /**
+     * Returns the group as a consumer group. A classic group is returned as an empty one.
+     *
+     * @throws io.kq.protocol.RejectedException GROUP_NOT_FOUND if it cannot become a consumer group
+     */
     public ConsumerGroup consumerGroup() {
         return group.asConsumer();
     }
@@ -66,8 +70,8 @@ public record GroupImage(
 
     /**
      * Whether it has had neither members nor commits for {@code retention} (rule 14). As in Kafka,
-     * a share group never expires: a queue would skip the records that arrived while it was
-     * stopped.
+     * a share group never expires: its consumers would otherwise skip the records that arrived
+     * while they were stopped.
      */
     public boolean isAbandoned(Duration retention, long nowMillis) {
         return group.isEmpty()

@@ -16,8 +16,8 @@ import org.pcollections.TreePMap;
  * <p>As in Kafka, the offset that was sent last wins, whichever transaction commits last. An offset
  * therefore stops being pending when a later one is committed.
  *
- * @param byPartition oldest first; no list is empty
- * @param heldBytes the heap that they take on each voter, at most
+ * @param byPartition each partition's pending offsets, oldest first; no list is empty
+ * @param heldBytes an upper bound of the heap that the offsets take on each voter
  */
 public record PendingOffsets(
         PSortedMap<TopicIdPartition, List<Pending>> byPartition, long heldBytes) {
@@ -60,7 +60,10 @@ public record PendingOffsets(
         return next;
     }
 
-    /** Without the transaction's offsets and, if it commits, without those that they supersede. */
+    /**
+     * Returns a copy without the transaction's offsets. If the transaction commits, the older
+     * pending offsets of the same partitions are removed too.
+     */
     PendingOffsets resolve(TransactionKey transaction, boolean commit) {
         PendingOffsets next = this;
         for (TopicIdPartition partition : of(transaction).keySet()) {
@@ -86,7 +89,7 @@ public record PendingOffsets(
         return next;
     }
 
-    /** The records that rebuild them in their order. */
+    /** Returns the records that rebuild these offsets in the same order. */
     List<ShardRecord> records(String groupId) {
         List<ShardRecord> records = new ArrayList<>();
         byPartition.forEach(

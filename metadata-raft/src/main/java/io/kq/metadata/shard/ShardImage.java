@@ -38,7 +38,7 @@ public record ShardImage(
         long groupBytes,
         TransactionTable transactions) {
 
-    /** Before the first entry. */
+    /** The image before the first entry. */
     public static final ShardImage EMPTY =
             new ShardImage(-1, 0, 0, TreePMap.empty(), 0, 0, TransactionTable.EMPTY);
 

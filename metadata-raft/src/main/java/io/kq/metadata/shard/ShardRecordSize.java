@@ -77,8 +77,8 @@ public final class ShardRecordSize {
     }
 
     /**
-     * An upper bound for the change that gives {@code group} its next target, whichever partitions
-     * move.
+     * Returns an upper bound of the size of the records that give {@code group} its next target
+     * assignment, whichever partitions move.
      */
     public static long boundOfAssignment(ConsumerGroup group) {
         long partitions = group.partitionCounts().values().stream().mapToLong(count -> count).sum();
@@ -94,7 +94,8 @@ public final class ShardRecordSize {
                                                 partitions,
                                                 group.standbyReplicas()))
                         .orElse(0L);
-        // A partition can be added to a target and to a member.
+        // Each partition can appear twice: in the target assignment and in a member's current
+        // assignment.
         return bound(GroupRecords.snapshot(group, 0))
                 + tasks
                 + 2 * (TOPIC * topicEntries + PARTITION * partitions);

@@ -41,9 +41,9 @@ public sealed interface ShareGroupRecord extends ShardRecord {
     }
 
     /**
-     * The group is new, or in another epoch.
+     * The group is created, or its epoch has changed.
      *
-     * @param atMillis when, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     record ShareGroupChanged(String groupId, int epoch, String reason, long atMillis)
             implements ShareGroupRecord {
@@ -54,7 +54,10 @@ public sealed interface ShareGroupRecord extends ShardRecord {
         }
     }
 
-    /** A member is new or has another profile. It keeps its partitions. */
+    /**
+     * A member has joined, or its subscription or client details have changed. It keeps its
+     * partitions.
+     */
     record ShareGroupMemberChanged(
             String groupId, String memberId, int joinedEpoch, ShareGroupMember.Profile profile)
             implements ShareGroupRecord {
@@ -87,7 +90,7 @@ public sealed interface ShareGroupRecord extends ShardRecord {
         }
     }
 
-    /** A change of {@link ShareGroup#topics}. */
+    /** Topics are added to, changed in or removed from {@link ShareGroup#topics}. */
     record ShareGroupTopicsChanged(
             String groupId, Map<String, TopicIndex.Topic> changed, Set<String> removed)
             implements ShareGroupRecord {
@@ -102,7 +105,9 @@ public sealed interface ShareGroupRecord extends ShardRecord {
         }
     }
 
-    /** A change of {@link ShareGroup#starts}. */
+    /**
+     * The group's start offsets ({@link ShareGroup#starts}) are set or removed for some partitions.
+     */
     record ShareGroupStartsChanged(
             String groupId,
             Map<TopicIdPartition, ShareStart> changed,

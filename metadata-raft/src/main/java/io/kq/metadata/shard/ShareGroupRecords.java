@@ -16,14 +16,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The records that turn one state of a share group into another. Pure. */
+/** Computes the records that turn one state of a share group into another. Pure. */
 public final class ShareGroupRecords {
     private ShareGroupRecords() {}
 
     /**
-     * Only the differences. A new group must be in a later epoch than the empty one.
+     * Returns only the differences. A new group must have a higher epoch than {@link
+     * ShareGroup#empty}, or its creation is not recorded.
      *
-     * @param atMillis when the change happens, wall clock
+     * @param atMillis the wall-clock time of the change
      */
     public static List<ShardRecord> between(ShareGroup before, ShareGroup after, long atMillis) {
         String id = after.id();

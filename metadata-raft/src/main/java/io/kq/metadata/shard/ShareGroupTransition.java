@@ -11,7 +11,10 @@ import io.kq.protocol.TopicIdPartition;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Applies a record to a share group. Total: the assignment of an unknown member is ignored. */
+/**
+ * Applies a record to a share group. It never fails: the assignment of an unknown member is
+ * ignored.
+ */
 record ShareGroupTransition(ShareGroup group)
         implements ShareGroupRecord.ShareGroupVisitor<ShareGroup> {
     @Override

@@ -9,7 +9,7 @@ public sealed interface TransactionRecord extends ShardRecord {
 
     String transactionalId();
 
-    /** Empty, which no group's id is. */
+    /** Returns the empty string, which is not a valid group id. */
     @Override
     default String groupId() {
         return "";
@@ -37,7 +37,10 @@ public sealed interface TransactionRecord extends ShardRecord {
         R onTransactionRemoved(TransactionRemoved record);
     }
 
-    /** The id is new or has a new status. An idle status drops the participants. */
+    /**
+     * A transactional id is created or has a new status. If that status has no open or completing
+     * transaction, the participants are cleared.
+     */
     record TransactionChanged(String transactionalId, TransactionStatus status)
             implements TransactionRecord {
 
@@ -47,7 +50,7 @@ public sealed interface TransactionRecord extends ShardRecord {
         }
     }
 
-    /** The open transaction has more participants. */
+    /** Partitions or groups are added to the open transaction. */
     record ParticipantsAdded(String transactionalId, Participants participants)
             implements TransactionRecord {
 
@@ -57,7 +60,7 @@ public sealed interface TransactionRecord extends ShardRecord {
         }
     }
 
-    /** The id has expired. */
+    /** The transactional id has expired or was evicted. */
     record TransactionRemoved(String transactionalId) implements TransactionRecord {
 
         @Override

@@ -25,7 +25,9 @@ public record TransactionTable(PSortedMap<String, Transaction> byId, long heldBy
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** The table after a record. Total: participants of an unknown id are ignored. */
+    /**
+     * Returns the table after a record. It never fails: participants of an unknown id are ignored.
+     */
     TransactionTable with(TransactionRecord record) {
         String id = record.transactionalId();
         Transaction before = byId.get(id);
