@@ -28,10 +28,10 @@ import org.slf4j.LoggerFactory;
  * when the node loses the leadership or the outcome of a batch is unknown. One Raft term can
  * therefore have several instances in succession.
  *
- * <p>It owns the operation queue, the timer tick, and the soft state of each {@link ShardService}.
- * At most one batch is in flight. The operations that arrive meanwhile form the next batch, so
- * concurrent offset commits share one log entry and one disk write per voter (rule 15). Loop thread
- * only.
+ * <p>It owns the operation queue, the timer tick, and each {@link ShardService} with its soft
+ * state: the sessions and timers that are not replicated. At most one batch is in flight. The
+ * operations that arrive meanwhile form the next batch, so concurrent offset commits share one log
+ * entry and one disk write per voter (rule 15). Loop thread only.
  *
  * <p>Invariant: the responses of a batch are sent only after the committed image includes it.
  */
@@ -192,7 +192,7 @@ final class ActiveCoordinator
      * Queues a review of groups. They are selected only when the operation is dequeued, so that the
      * image includes the members whose joins are in flight now.
      */
-    private void queueReview(Function<ShardImage, List<TopicSweep.Concerned>> selectGroups) {
+    private void queueReview(Function<ShardImage, List<TopicSweep.AffectedGroup>> selectGroups) {
         queue.add(
                 new Waiting(
                         batch -> review.add(selectGroups.apply(ports.committed().get()), batch),
@@ -258,7 +258,10 @@ final class ActiveCoordinator
         ticks = ports.loop().schedule(Duration.ofNanos(pause), this::tick);
     }
 
-    /** All shards' coordinators of a node tick at the same moments: it wakes up once for them. */
+    /**
+     * Returns the time until the next multiple of the interval. All coordinators of a node
+     * therefore tick at the same moments, and the node wakes up only once for them.
+     */
     private static long untilTick(long now, Duration interval) {
         return interval.toNanos() - Math.floorMod(now, interval.toNanos());
     }

@@ -14,14 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps the target assignments of a consumer group an interval apart, so that a burst of changes
- * moves partitions once. The interval is the shortest that a member asks for. Only polling members
- * ask for one, so a group with a gRPC or classic member is never delayed. A streams group also
- * delays its first assignment. Soft state of one coordinator term; loop thread only.
+ * Delays a consumer group's next target assignment until a minimum interval has passed since the
+ * last one, so that a burst of changes moves partitions only once. The group's interval is the
+ * shortest that any member requests. Only KIP-848 members request one, so a group with a gRPC or
+ * classic member is never delayed. A streams group also delays its first assignment.
+ *
+ * <p>This state is not replicated, and a new coordinator starts without it. Loop thread only.
  */
 final class AssignmentPacing {
 
-    /** Longer than any interval that can be configured. */
+    /** How long the time of an assignment is remembered. It exceeds every configurable interval. */
     private static final Duration REMEMBERED = Duration.ofMinutes(1);
 
     private record Member(String groupId, String memberId) {}
@@ -32,13 +34,13 @@ final class AssignmentPacing {
     /** The streams of the joins in progress, which have no session yet. */
     private final Map<Member, MemberStream> joining = new HashMap<>();
 
-    /** When each group with an interval got its last target. */
+    /** When each group last got a target assignment. Groups without an interval have no entry. */
     private final Map<String, Long> assignedNanos = new HashMap<>();
 
     /** When the initial delay of each starting streams group ends. */
     private final Map<String, Long> startNanos = new HashMap<>();
 
-    /** The groups that may be waiting for a target. */
+    /** The groups that may be waiting for a delayed target assignment. */
     private final Set<String> delayed = new LinkedHashSet<>();
 
     AssignmentPacing(ShardImage image, MemberSessions sessions, Clock clock) {
@@ -55,7 +57,10 @@ final class AssignmentPacing {
         joining.remove(new Member(membership.groupId(), membership.memberId()), stream);
     }
 
-    /** Whether the last assignment is too recent for one that {@code change} may cause. */
+    /**
+     * Whether the target assignment that {@code change} may cause must be delayed, because the last
+     * one is too recent or the group has an initial delay.
+     */
     boolean delays(GroupChange change) {
         ConsumerGroup before = change.before();
         return before.isEmpty()
@@ -63,7 +68,10 @@ final class AssignmentPacing {
                 : !change.memberIds().isEmpty() && isTooEarly(before.id(), change.memberIds());
     }
 
-    /** The change that leads to {@code after} is part of the next log entry. */
+    /**
+     * Records the time of an assignment or the start of an initial delay. Called once the change
+     * that leads to {@code after} is part of the next log entry.
+     */
     void onAccepted(GroupChange change, ConsumerGroup after) {
         if (after.epoch() == change.before().epoch()) {
             return;
@@ -81,14 +89,17 @@ final class AssignmentPacing {
         }
     }
 
-    /** A change of the group is committed. */
+    /** Starts to track the group if a committed change has left its assignment delayed. */
     void onChanged(String groupId, ShardImage image) {
         if (ifDelayed(groupId, image).isPresent()) {
             delayed.add(groupId);
         }
     }
 
-    /** The groups whose delayed assignment is due. Each is returned until it has one. */
+    /**
+     * Returns the groups whose delayed assignment is due. A group is returned by every call until
+     * its assignment is committed.
+     */
     List<String> due(ShardImage image) {
         long now = clock.nanoTime();
         assignedNanos.values().removeIf(assigned -> now - assigned >= REMEMBERED.toNanos());

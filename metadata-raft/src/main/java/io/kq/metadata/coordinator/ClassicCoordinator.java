@@ -30,26 +30,29 @@ public final class ClassicCoordinator {
     }
 
     /**
-     * Completes when the member is in a generation, which may take the group's rebalance timeout.
-     * Fails with UPGRADE_NEEDED below {@code metadata.version} 3.
+     * Handles JoinGroup. Completes when the member has joined the group's next generation, which
+     * may take the rebalance timeout. Fails with UPGRADE_NEEDED below {@code metadata.version} 3.
      */
     public CompletableFuture<JoinResponse> join(JoinRequest request) {
         return loop.enqueued((coordinator, reply) -> coordinator.classic().join(request, reply));
     }
 
-    /** Completes when the generation's assignment is committed. */
+    /** Handles SyncGroup. Completes when the group leader's assignment is committed. */
     public CompletableFuture<SyncResponse> sync(SyncRequest request) {
         return loop.enqueued((coordinator, reply) -> coordinator.classic().sync(request, reply));
     }
 
-    /** Answered from committed state, without waiting for the log. */
+    /**
+     * Handles Heartbeat. The response comes from committed state, and does not wait for the log.
+     */
     public CompletableFuture<GroupError> heartbeat(
             String groupId, MemberIdentity member, int generation) {
         return loop.enqueued(
                 (coordinator, reply) -> {
                     GroupError error = coordinator.classic().heartbeat(groupId, member, generation);
                     if (coordinator.isStalled()) {
-                        // Another coordinator may be timing this member out.
+                        // This node cannot commit, so a newer coordinator may be running the
+                        // member's session timeout. The error makes the member look for it.
                         reply.completeExceptionally(coordinator.quorumLost());
                     } else {
                         reply.complete(error);
@@ -57,7 +60,10 @@ public final class ClassicCoordinator {
                 });
     }
 
-    /** Has one result per member, in order. An empty member id selects a static member. */
+    /**
+     * Handles LeaveGroup, with one result per member, in order. If a member id is empty, the
+     * instance id identifies a static member.
+     */
     public CompletableFuture<List<GroupError>> leave(String groupId, List<MemberIdentity> members) {
         List<MemberIdentity> leaving = List.copyOf(members);
         return loop.enqueued(

@@ -36,63 +36,74 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides one classic request or timer for one group: it picks the rules for the group's type,
- * turns their result into records, and checks the shard's limits. Changes nothing. Single use.
+ * Computes the log records and the responses for one request or timeout of Kafka's classic group
+ * protocol. It modifies no state, and each instance is used once.
+ *
+ * <p>A classic group follows {@link ClassicProtocol}. A mixed group, which is a consumer group
+ * (KIP-848 or gRPC) that also serves classic members, follows {@link MixedGroup}. This class
+ * selects the rules, converts their result into records, and checks the shard's limits.
  */
 final class ClassicDecision {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClassicDecision.class);
 
     /**
-     * What a decision does besides writing records.
+     * The effects of a decision other than its records.
      *
-     * @param sessions the group's next soft state
-     * @param afterCommit sends the responses
+     * @param sessions the group's new timers and waiting requests, which are not replicated
+     * @param afterCommit sends the responses once the records are committed
      */
     record Effect(ClassicSessions sessions, Runnable afterCommit) {}
 
     private final GroupDecisions decisions;
     private final ShardImage image;
-    private final GroupImage known;
+    private final GroupImage stored;
     private final Input input;
     private final long wallMillis;
 
-    /** {@code input} has the group as a classic one, which is empty if it is of another type. */
+    /**
+     * @param input contains the group as a classic group, which is empty if it is of another type
+     */
     ClassicDecision(GroupDecisions decisions, ShardImage image, Input input, long wallMillis) {
         this.decisions = decisions;
         this.image = image;
-        this.known = image.groupOrEmpty(input.group().id());
+        this.stored = image.groupOrEmpty(input.group().id());
         this.input = input;
         this.wallMillis = wallMillis;
     }
 
     private boolean isMixed() {
-        return !known.consumerGroup().isEmpty();
+        return !stored.consumerGroup().isEmpty();
     }
 
     private MixedGroup mixed() {
-        return new MixedGroup(known.consumerGroup(), decisions.topics());
+        return new MixedGroup(stored.consumerGroup(), decisions.topics());
     }
 
     Decided<Effect> join(JoinRequest request, boolean mayAddPending, Consumer<JoinResponse> reply) {
         Capability.CLASSIC_GROUPS.require(
                 decisions.metadataVersion(), "The classic group protocol");
         return isMixed()
-                ? of(mixed().join(input, request, mayAddPending), reply)
-                : of(ClassicProtocol.join(input, request, mayAddPending, reply));
+                ? toDecision(mixed().join(input, request, mayAddPending), reply)
+                : toDecision(ClassicProtocol.join(input, request, mayAddPending, reply));
     }
 
-    /** {@code onSynced} learns which state of a consumer group's member the response shows. */
+    /**
+     * Handles SyncGroup.
+     *
+     * @param onSynced in a mixed group, receives the member whose assignment a successful response
+     *     carries
+     */
     Decided<Effect> sync(
             SyncRequest request, Consumer<SyncResponse> reply, Consumer<GroupMember> onSynced) {
         if (!isMixed()) {
-            return of(ClassicProtocol.sync(input, request, reply));
+            return toDecision(ClassicProtocol.sync(input, request, reply));
         }
         SyncResponse response = mixed().sync(request);
         return withoutRecords(
                 () -> {
                     if (response.error() == GroupError.NONE) {
-                        known.consumerGroup()
+                        stored.consumerGroup()
                                 .member(request.member().memberId())
                                 .ifPresent(onSynced);
                     }
@@ -102,15 +113,18 @@ final class ClassicDecision {
 
     Decided<Effect> leave(List<MemberIdentity> members, Consumer<List<GroupError>> reply) {
         return isMixed()
-                ? of(mixed().leave(input.sessions(), members), reply)
-                : of(ClassicProtocol.leave(input, members, reply));
+                ? toDecision(mixed().leave(input.sessions(), members), reply)
+                : toDecision(ClassicProtocol.leave(input, members, reply));
     }
 
     Decided<Effect> expire(long dueMillis) {
-        return of(ClassicProtocol.expire(input, dueMillis));
+        return toDecision(ClassicProtocol.expire(input, dueMillis));
     }
 
-    /** Converts a classic group with members, if possible. A stable one has no waiting request. */
+    /**
+     * Converts a classic group with members into a consumer group, or does nothing if that is not
+     * possible. Only a stable group is converted, so no JoinGroup or SyncGroup is left waiting.
+     */
     Decided<Effect> upgrade() {
         Optional<ConsumerGroup> upgraded =
                 GroupMigration.upgrade(input.group(), decisions.topics());
@@ -127,9 +141,12 @@ final class ClassicDecision {
                                         upgraded.get().id())));
     }
 
-    /** Converts a consumer group if its members are all classic and know the current epoch. */
+    /**
+     * Converts a stable consumer group back into a classic group if all of its members use the
+     * classic protocol and have fetched their current assignment. Otherwise it does nothing.
+     */
     Decided<Effect> downgrade(Predicate<GroupMember> hasSynced) {
-        ConsumerGroup group = known.consumerGroup();
+        ConsumerGroup group = stored.consumerGroup();
         if (!canDowngrade(group, hasSynced)) {
             return withoutRecords(() -> {});
         }
@@ -151,7 +168,7 @@ final class ClassicDecision {
         return new Decided<>(List.of(), new Effect(input.sessions(), afterCommit));
     }
 
-    private Decided<Effect> of(Outcome outcome) {
+    private Decided<Effect> toDecision(Outcome outcome) {
         ClassicGroup before = input.group();
         ClassicGroup after = outcome.group();
         List<ShardRecord> records = ClassicRecords.between(before, after, wallMillis);
@@ -169,13 +186,13 @@ final class ClassicDecision {
         return new Decided<>(records, new Effect(outcome.sessions(), respond));
     }
 
-    private <T> Decided<Effect> of(Step<T> step, Consumer<T> reply) {
-        ConsumerGroup before = known.consumerGroup();
+    private <T> Decided<Effect> toDecision(Step<T> step, Consumer<T> reply) {
+        ConsumerGroup before = stored.consumerGroup();
         List<ShardRecord> records =
                 new ArrayList<>(GroupRecords.between(before, step.group(), wallMillis));
         if (!records.isEmpty()) {
             requireRoom(before, step.group(), GroupSize.of(step.group()) > GroupSize.of(before));
-            records.addAll(decisions.knownTopicsUpdate(known, step.group()));
+            records.addAll(decisions.knownTopicsUpdate(stored, step.group()));
         }
         return new Decided<>(
                 records, new Effect(step.sessions(), () -> reply.accept(step.response())));

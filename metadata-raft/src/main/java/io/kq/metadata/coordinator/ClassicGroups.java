@@ -33,13 +33,16 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Runs the {@link ClassicProtocol} for one coordinator term: it holds the soft state, queues each
- * transition as a {@link ShardOperation}, and sends the responses after the commit. Loop thread
- * only.
+ * Serves Kafka's classic group protocol for one {@link ActiveCoordinator}. It holds the timers and
+ * waiting requests, which are not replicated, queues each step of the {@link ClassicProtocol} as a
+ * {@link ShardOperation}, and sends the responses after the commit. Loop thread only.
  */
 final class ClassicGroups implements ShardService {
 
-    /** Member ids that a shard has handed out and that have not joined yet. */
+    /**
+     * The most member ids that a shard may have issued to clients that have not joined with them
+     * yet.
+     */
     static final int PENDING_MAX = 10_000;
 
     private final CoordinatorPorts ports;
@@ -50,15 +53,18 @@ final class ClassicGroups implements ShardService {
     private final BiConsumer<ShardOperation<Effect>, CompletableFuture<Effect>> queue;
 
     /**
-     * By group id, for groups with members or pending ids. It includes the transitions of the batch
-     * in flight: if that is lost, the term ends and this state with it.
+     * The sessions of each group that has members or pending member ids. They already reflect the
+     * batch in flight. That is safe, because the coordinator and this map are discarded if the
+     * batch fails.
      */
     private final Map<String, ClassicSessions> sessions = new LinkedHashMap<>();
 
-    /** Invariant: each group in {@link #sessions} is due at its first timer or earlier. */
+    /** Invariant: each group in {@link #sessions} is checked no later than its first timeout. */
     private final Deadlines<String> deadlines = new Deadlines<>();
 
-    /** Every request without a response, so that none is left waiting when the term ends. */
+    /**
+     * Every request that has no response yet, so that all can be failed when the coordinator stops.
+     */
     private final Map<Long, CompletableFuture<?>> unanswered = new LinkedHashMap<>();
 
     private long requestCount;
@@ -68,7 +74,10 @@ final class ClassicGroups implements ShardService {
 
     private int pendingCount;
 
-    /** The zero of the sessions' clock. Moving it forward stops all their timers for that long. */
+    /**
+     * The origin of the clock that session timers use. Advancing it extends all timers by that
+     * much.
+     */
     private long originNanos;
 
     ClassicGroups(
@@ -145,7 +154,8 @@ final class ClassicGroups implements ShardService {
     }
 
     /**
-     * Restarts the session of a member that may take part in the group, and returns its response.
+     * Validates a heartbeat and returns its error code. It restarts the member's session timeout if
+     * the code is NONE or REBALANCE_IN_PROGRESS.
      */
     GroupError heartbeat(String groupId, MemberIdentity member, int generation) {
         Group group = committed(groupId);
@@ -181,7 +191,7 @@ final class ClassicGroups implements ShardService {
     private void recordHeartbeat(Group group, String memberId) {
         consumers
                 .of(group.id(), memberId)
-                .ifPresent(session -> consumers.heard(session, ports.clock().nanoTime()));
+                .ifPresent(session -> consumers.onActivity(session, ports.clock().nanoTime()));
         if (group instanceof ClassicGroup classic) {
             classic.member(memberId).ifPresent(member -> recordHeartbeat(group.id(), member));
         }
@@ -204,8 +214,9 @@ final class ClassicGroups implements ShardService {
     }
 
     /**
-     * Queues an expiry for each group with a timer that has run out. The expiry judges by the time
-     * of this tick: a request that arrives later is queued behind it, and cannot count as late.
+     * Queues an expiry operation for each group with an elapsed timeout. The operation compares
+     * timeouts with the time of this tick, and not with the time at which it runs. Otherwise a
+     * member could expire while its request waits in the queue behind the operation.
      */
     @Override
     public void tick() {
@@ -217,7 +228,10 @@ final class ClassicGroups implements ShardService {
         }
     }
 
-    /** A group whose timer has run out stays due until an expiry has succeeded. */
+    /**
+     * Schedules the group's next check, and queues an expiry if its first timeout has elapsed. The
+     * group is checked on every tick until that expiry has succeeded.
+     */
     private void check(String groupId, long timerMillis, long dueMillis) {
         if (committed(groupId) instanceof ShareGroup) {
             // A share group took the group id while the classic group had only pending members.
@@ -245,8 +259,8 @@ final class ClassicGroups implements ShardService {
     }
 
     /**
-     * Measures from the logged start of the phase, because each failover restarts the sessions'
-     * timers.
+     * Whether a rebalance has taken too long. It uses the start time in the log, because each
+     * failover restarts the session timers.
      */
     private boolean isRebalanceOverdue(ClassicGroup group) {
         long startMillis = ports.committed().get().groupOrEmpty(group.id()).changedAtMillis();
@@ -277,7 +291,7 @@ final class ClassicGroups implements ShardService {
         return deadlines.checkCount();
     }
 
-    /** The term is over: waiting members must find the next coordinator. */
+    /** Fails the waiting requests, so that their members look for the next coordinator. */
     @Override
     public void end(RejectedException error) {
         List.copyOf(unanswered.values()).forEach(reply -> reply.completeExceptionally(error));
@@ -318,7 +332,8 @@ final class ClassicGroups implements ShardService {
         if (next.isEmpty()) {
             deadlines.remove(groupId);
         } else {
-            // The next tick finds the first timer: once for a whole burst of joins.
+            // Let the next tick compute the group's first timeout, so that a burst of joins
+            // computes it only once.
             deadlines.checkBy(groupId, 0);
         }
     }

@@ -37,13 +37,13 @@ final class ConsumerGroups implements ShardService {
 
     @Override
     public void tick() {
-        sessions.deaths(ports.clock().nanoTime()).forEach(this::remove);
+        sessions.takeExpired(ports.clock().nanoTime()).forEach(this::remove);
         for (String groupId : pacing.due(ports.committed().get())) {
             queue.accept(ports.decisions().assign(groupId), new CompletableFuture<>());
         }
     }
 
-    private void remove(MemberSessions.Death expired) {
+    private void remove(MemberSessions.ExpiredMember expired) {
         LOG.info(
                 "Removing group member group={} member={} it={}",
                 expired.groupId(),
@@ -54,7 +54,7 @@ final class ConsumerGroups implements ShardService {
                 removed.whenComplete(
                         (done, failure) -> {
                             if (failure != null) {
-                                sessions.spare(expired);
+                                sessions.cancelRemoval(expired);
                             }
                         });
         queue.accept(
@@ -77,7 +77,7 @@ final class ConsumerGroups implements ShardService {
     public void onAnswered(Set<String> groupIds, ShardImage image) {
         long now = ports.clock().nanoTime();
         for (String groupId : groupIds) {
-            sessions.tell(groupId, image, now);
+            sessions.sendAssignments(groupId, image, now);
             pacing.onChanged(groupId, image);
         }
     }

@@ -80,7 +80,9 @@ final class CoordinatorErrors {
                 .with("group_type", "classic");
     }
 
-    /** Names one member, so that the operator can find it. */
+    /**
+     * The error for a group that still has members. It names one, so that the operator can find it.
+     */
     static RejectedException notEmpty(Group group) {
         String example =
                 group.accept(

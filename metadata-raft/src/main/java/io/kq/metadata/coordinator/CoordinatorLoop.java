@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * and {@code __transaction_state}, and its leader is the coordinator.
  *
  * <p>While this node leads the shard, a {@link ActiveCoordinator} holds the operation queue and all
- * soft state, such as sessions and timers. It is discarded when the node loses the leadership or
- * the outcome of a batch is unknown, and the next one starts from committed state. Without one,
- * requests fail with NOT_COORDINATOR.
+ * state that is not replicated, such as sessions and timers. It is discarded when the node loses
+ * the leadership or the outcome of a batch is unknown, and the next one starts from committed
+ * state. Without one, requests fail with NOT_COORDINATOR.
  *
  * <p>Any thread may call this class. It hands the work to the coordinator's event loop, which also
  * completes the returned futures, so their callbacks must not block. A write succeeds only after
@@ -43,7 +43,8 @@ public final class CoordinatorLoop implements AutoCloseable {
     private @Nullable ActiveCoordinator activeCoordinator;
 
     /**
-     * The sweep of the latest Raft term. It outlives restarts within the term. Loop thread only.
+     * Detects the topic deletions that groups have missed. There is one for each Raft term, and it
+     * survives restarts of the coordinator within that term. Loop thread only.
      */
     private @Nullable TopicSweep topicSweep;
 
@@ -159,7 +160,7 @@ public final class CoordinatorLoop implements AutoCloseable {
     public <R> CompletableFuture<R> submit(ShardOperation<R> operation, MemberStream stream) {
         return enqueued(
                 (coordinator, reply) -> {
-                    coordinator.sessions().heard(stream, ports.clock().nanoTime());
+                    coordinator.sessions().onActivity(stream, ports.clock().nanoTime());
                     coordinator.enqueue(operation, reply);
                 });
     }
@@ -204,7 +205,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         CompletableFuture<GroupMember> joined =
                 enqueued(
                         (coordinator, reply) -> {
-                            coordinator.sessions().joins(membership);
+                            coordinator.sessions().onJoinStarted(membership);
                             coordinator.pacing().onJoinStarted(membership, stream);
                             if (!membership.known() && membership.streams().isEmpty()) {
                                 coordinator.classic().upgrade(membership.groupId());
@@ -226,7 +227,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         ActiveCoordinator coordinator = activeCoordinator;
         long now = ports.clock().nanoTime();
         if (coordinator != null) {
-            coordinator.sessions().joinDone(membership, now);
+            coordinator.sessions().onJoinEnded(membership, now);
             coordinator.pacing().onJoinEnded(membership, stream);
         }
         if (failure != null) {
@@ -238,7 +239,9 @@ public final class CoordinatorLoop implements AutoCloseable {
             stream.fenced(CoordinatorErrors.notCoordinator(shard).indefinite());
         } else {
             coordinator.sessions().attach(membership.groupId(), member, stream, now);
-            coordinator.sessions().tell(membership.groupId(), ports.committed().get(), now);
+            coordinator
+                    .sessions()
+                    .sendAssignments(membership.groupId(), ports.committed().get(), now);
         }
     }
 
@@ -252,18 +255,23 @@ public final class CoordinatorLoop implements AutoCloseable {
     }
 
     /** Restarts the session timeout of {@code stream}'s member. */
-    public void heard(MemberStream stream) {
-        ifActive(coordinator -> coordinator.sessions().heard(stream, ports.clock().nanoTime()));
+    public void onActivity(MemberStream stream) {
+        ifActive(
+                coordinator -> coordinator.sessions().onActivity(stream, ports.clock().nanoTime()));
     }
 
     /** Handles a heartbeat: restarts the member's session timeout, and responds on the stream. */
-    public void beaten(MemberStream stream) {
-        ifActive(coordinator -> coordinator.sessions().beaten(stream, ports.clock().nanoTime()));
+    public void onHeartbeat(MemberStream stream) {
+        ifActive(
+                coordinator ->
+                        coordinator.sessions().onHeartbeat(stream, ports.clock().nanoTime()));
     }
 
     /** Handles a disconnect. The member is removed unless it reconnects in time (rule 2). */
-    public void broken(MemberStream stream) {
-        ifActive(coordinator -> coordinator.sessions().broken(stream, ports.clock().nanoTime()));
+    public void onDisconnect(MemberStream stream) {
+        ifActive(
+                coordinator ->
+                        coordinator.sessions().onDisconnect(stream, ports.clock().nanoTime()));
     }
 
     /**
@@ -272,7 +280,7 @@ public final class CoordinatorLoop implements AutoCloseable {
      */
     public void leave(Membership membership, MemberStream stream) {
         if (membership.info().isStatic()) {
-            broken(stream);
+            onDisconnect(stream);
         } else {
             var unused =
                     submit(
@@ -300,8 +308,8 @@ public final class CoordinatorLoop implements AutoCloseable {
     }
 
     /**
-     * Counts the occupied and the stalled groups, which visits every member. Both counts are zero
-     * while this node is not the coordinator.
+     * Counts the groups that have members, and those that are stalled or not ready. This visits
+     * every member. All counts are zero while this node is not the coordinator.
      */
     public CompletableFuture<GroupActivity> activity() {
         return CompletableFuture.supplyAsync(
@@ -337,7 +345,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         observer.accept(batch);
     }
 
-    /** The factory of the operations that {@code submit} accepts. */
+    /** Returns the factory of the operations that {@code submit} accepts. */
     public GroupDecisions decisions() {
         return ports.decisions();
     }

@@ -8,12 +8,13 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * When to check each of many sessions next, so that a tick costs what is due and not what exists.
+ * Schedules the expiry checks of many sessions, so that a tick visits only the sessions that are
+ * due.
  *
- * <p>An entry is a lower bound. A heartbeat that postpones a session's expiry leaves the entry in
- * place, and the owner schedules the next check when that one comes due. A healthy session so costs
- * about one check per session timeout. Times are monotonic, in a unit of the owner's choice. Loop
- * thread only.
+ * <p>A scheduled time may be earlier than the session's real expiry. A heartbeat does not update
+ * it: when the check comes due, the caller finds the session alive and schedules the next check. A
+ * healthy session therefore costs about one check per session timeout. Times are monotonic, in a
+ * unit that the caller chooses. Loop thread only.
  */
 final class Deadlines<K> {
 

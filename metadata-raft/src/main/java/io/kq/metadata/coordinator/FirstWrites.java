@@ -15,31 +15,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Lets the first writes of a transaction share one log entry. Loop thread only.
+ * Batches the requests that add the first partitions to a transaction, so that they share one log
+ * entry. Loop thread only.
  *
- * <p>With KIP-890 each partition's leader adds its partition, so the requests for one flush of a
- * producer arrive a moment apart, and all but the first would wait for two entries. The first is
- * therefore held until there are as many as the producer's last transaction had partitions, but no
- * longer than an entry takes.
+ * <p>With KIP-890, each partition leader asks the coordinator to add its partition. The requests
+ * for one flush of a producer therefore arrive a moment apart, and all but the first would wait for
+ * two log entries. To avoid that, requests are delayed until they cover as many partitions as the
+ * producer's previous transaction had, but no longer than the last request took to commit.
  */
 final class FirstWrites {
     private static final Duration WAIT_MAX = Duration.ofMillis(2);
 
-    private record Gathering(Set<TopicIdPartition> partitions, CompletableFuture<Void> released) {}
+    private record DelayedAdds(
+            Set<TopicIdPartition> partitions, CompletableFuture<Void> released) {}
 
     private final CoordinatorPorts ports;
 
-    /** Until the first request is answered. */
-    private final Map<String, Gathering> byId = new HashMap<>();
+    /** The delayed requests by transactional id. An entry is removed at the first response. */
+    private final Map<String, DelayedAdds> byId = new HashMap<>();
 
-    /** How long the last request took from its release to its response. */
+    /** How long the last request took from the end of its delay to its response. */
     private long decisionNanos;
 
     FirstWrites(CoordinatorPorts ports) {
         this.ports = ports;
     }
 
-    /** Calls {@code decide} now, or together with those of the transaction's other partitions. */
+    /**
+     * Calls {@code decide} now, or once the requests for the other expected partitions have arrived
+     * or the delay has elapsed.
+     */
     CompletableFuture<TransactionStatus> add(
             String id,
             TransactionRequest.Add add,
@@ -48,18 +53,20 @@ final class FirstWrites {
         if (expected <= 1 || decisionNanos == 0) {
             return timed(decide);
         }
-        Gathering gathering = byId.computeIfAbsent(id, first -> begin());
-        gathering.partitions().addAll(add.participants().partitions());
+        DelayedAdds delayed = byId.computeIfAbsent(id, first -> begin());
+        delayed.partitions().addAll(add.participants().partitions());
         CompletableFuture<TransactionStatus> response =
-                gathering.released().thenCompose(released -> timed(decide));
-        if (gathering.partitions().size() >= expected) {
-            gathering.released().complete(null);
+                delayed.released().thenCompose(released -> timed(decide));
+        if (delayed.partitions().size() >= expected) {
+            delayed.released().complete(null);
         }
-        return response.whenComplete((status, failure) -> byId.remove(id, gathering));
+        return response.whenComplete((status, failure) -> byId.remove(id, delayed));
     }
 
     /**
-     * A commit is stored as completing, with its participants, for a tick or until the next add.
+     * Returns the partition count of the producer's previous transaction, or 0 if it is unknown. It
+     * is known only shortly after a commit: the stored state remains PREPARE_COMMIT, with its
+     * participants, until the next tick or the next request that adds a partition.
      */
     private int expectedCount(String id, TransactionRequest.Add add) {
         Transaction last = ports.committed().get().transactions().get(id).orElse(null);
@@ -72,7 +79,7 @@ final class FirstWrites {
                 : 0;
     }
 
-    private Gathering begin() {
+    private DelayedAdds begin() {
         CompletableFuture<Void> released = new CompletableFuture<>();
         EventLoop.Cancellable timeout =
                 ports.loop()
@@ -80,7 +87,7 @@ final class FirstWrites {
                                 Duration.ofNanos(Math.min(decisionNanos, WAIT_MAX.toNanos())),
                                 () -> released.complete(null));
         var unused = released.thenRun(timeout::cancel);
-        return new Gathering(new HashSet<>(), released);
+        return new DelayedAdds(new HashSet<>(), released);
     }
 
     private CompletableFuture<TransactionStatus> timed(

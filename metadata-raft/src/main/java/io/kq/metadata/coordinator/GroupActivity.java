@@ -5,11 +5,12 @@ import io.kq.metadata.shard.ShardImage;
 import io.kq.runtime.work.WorkAge;
 
 /**
- * The consumer groups and classic groups of some coordinators.
+ * Counts of consumer, classic and streams groups, summed over one or more coordinators.
  *
- * @param occupied those that have members
- * @param stalled those that wait for a member which is silent, or overdue in a rebalance
- * @param notReady the streams groups whose topics have long kept their members from running
+ * @param occupied the groups that have members
+ * @param stalled the groups that wait for a member whose heartbeats or rebalance are overdue
+ * @param notReady the streams groups that have long been unable to run because of a problem with
+ *     their topics
  */
 public record GroupActivity(int occupied, int stalled, int notReady) {
     public static final GroupActivity NONE = new GroupActivity(0, 0);
@@ -18,7 +19,10 @@ public record GroupActivity(int occupied, int stalled, int notReady) {
         this(occupied, stalled, 0);
     }
 
-    /** Counts only {@link #notReady}, by the times in the log, which a failover does not reset. */
+    /**
+     * Counts only the {@link #notReady} groups. It uses the timestamps in the log, which a failover
+     * does not reset.
+     */
     static GroupActivity ofStreams(ShardImage image, long wallMillis) {
         long count =
                 image.groups().values().stream()
@@ -37,7 +41,10 @@ public record GroupActivity(int occupied, int stalled, int notReady) {
                 occupied + other.occupied, stalled + other.stalled, notReady + other.notReady);
     }
 
-    /** Clients send at least three heartbeats per session, so a third of it is not yet silence. */
+    /**
+     * Whether a member's heartbeats are overdue. Clients send at least three per session timeout,
+     * so the threshold must be above a third of that timeout.
+     */
     static boolean isSilent(long unheardMillis, int sessionMillis) {
         return isOverdue(unheardMillis) && unheardMillis >= sessionMillis * 2L / 5;
     }

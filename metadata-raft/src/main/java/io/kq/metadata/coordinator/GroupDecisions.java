@@ -123,9 +123,10 @@ public final class GroupDecisions {
     }
 
     /**
-     * Members of classic groups may exceed that limit by half, so that they can still rebalance.
+     * Checks the higher memory limit that applies to the existing members of classic groups. It is
+     * 1.5 times that of {@link #requireMemory}, so that they can still rebalance in a full shard.
      *
-     * @throws RejectedException LIMIT_EXCEEDED: that reserve is used up too
+     * @throws RejectedException LIMIT_EXCEEDED if the limit is reached
      */
     void requireReserve(ShardImage image) {
         long bytesMax = limits.limitWithReserve(limits.members(image), 2);
@@ -138,7 +139,10 @@ public final class GroupDecisions {
         return limits;
     }
 
-    /** Topics as they are now, with the matching budget of one decision. */
+    /**
+     * Returns the current topics, with a fresh limit on the regex matching that one operation may
+     * do.
+     */
     TopicIndex topics() {
         return patterns.lookup(topics.get());
     }
@@ -153,8 +157,9 @@ public final class GroupDecisions {
     }
 
     /**
-     * Returns the records that update the topics that a changed group remembers, if any. The group
-     * remembers them in order to recognize new partitions (rule 19).
+     * Returns the records that update the group's {@link KnownTopics} after a change, if any. A
+     * group stores the partition counts of its topics in order to recognize partitions that are
+     * created later (rule 19).
      */
     List<ShardRecord> knownTopicsUpdate(GroupImage known, GroupChange change, ConsumerGroup after) {
         if (!change.remembersTopics(!known.topics().equals(KnownTopics.NONE))) {
@@ -164,7 +169,9 @@ public final class GroupDecisions {
                 known, known.topics().after(after, topics()).without(change.goneTopics()));
     }
 
-    /** Returns those records for a change that deletes no topic. */
+    /**
+     * Returns the records that update the group's {@link KnownTopics} when no topic was deleted.
+     */
     List<ShardRecord> knownTopicsUpdate(GroupImage known, ConsumerGroup after) {
         return known.topics().equals(KnownTopics.NONE)
                 ? List.of()
@@ -181,7 +188,7 @@ public final class GroupDecisions {
             return List.of();
         }
         Set<TopicIdPartition> newPartitions =
-                new HashSet<>(known.topics().madeUntil(next, topics()));
+                new HashSet<>(known.topics().newPartitionsIn(next, topics()));
         newPartitions.removeAll(known.partitionsWithOffsets());
         List<ShardRecord> records = new ArrayList<>();
         records.add(new TopicsKnown(known.group().id(), next));
@@ -301,10 +308,13 @@ public final class GroupDecisions {
                 });
     }
 
-    /** See {@link GroupChange#kept}. */
-    public GroupOperation<Boolean> kept(
+    /**
+     * Cancels the revocation of partitions that the member has not been told to revoke yet (rule
+     * 6). It is ignored unless {@code version} is the member's current assignment version.
+     */
+    public GroupOperation<Boolean> cancelRevocation(
             String groupId, String memberId, int version, Set<TopicIdPartition> partitions) {
-        return change(groupId, change -> change.kept(memberId, version, partitions));
+        return change(groupId, change -> change.cancelRevocation(memberId, version, partitions));
     }
 
     /** Computes the target assignment that was delayed, unless another change has done so. */
@@ -348,7 +358,7 @@ public final class GroupDecisions {
             }
 
             @Override
-            public List<ShardRecord> besides(GroupImage known) {
+            public List<ShardRecord> additionalRecords(GroupImage known) {
                 List<TopicIdPartition> orphaned =
                         known.partitionsWithOffsets().stream()
                                 .filter(partition -> deletedTopicIds.contains(partition.topicId()))
@@ -372,7 +382,7 @@ public final class GroupDecisions {
      */
     public ShardOperation<Map<TopicIdPartition, Optional<RejectedException>>> commit(
             String groupId, String memberId, int epoch, Map<TopicIdPartition, Commit> commits) {
-        return ShardOperation.beside(
+        return ShardOperation.overtakingMembershipChanges(
                 (image, nowMillis) -> {
                     ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
                     OffsetMemoryCheck room = room(image, groupId);
@@ -436,7 +446,7 @@ public final class GroupDecisions {
             }
         }
 
-        /** Without a recorded author. */
+        /** Creates a commit whose author is unknown. */
         public Commit(long offset, int leaderEpoch, String metadata) {
             this(offset, leaderEpoch, metadata, OffsetAuthor.UNKNOWN);
         }

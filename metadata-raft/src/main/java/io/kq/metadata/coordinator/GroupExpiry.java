@@ -15,16 +15,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes unused groups: after their retention, or to make room (rule 14). Each deletion checks
- * again that its group is unused. Loop thread only.
+ * Deletes groups that have no members, once {@code offsets.retention} has passed or when the shard
+ * is near a limit (rule 14). It also deletes the expired offsets of topics that a group no longer
+ * consumes. Each deletion checks its condition again when it runs. Loop thread only.
  */
 record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
 
     private static final Logger LOG = LoggerFactory.getLogger(GroupExpiry.class);
 
     /**
-     * Of a classic group. Kafka applications that use a random group id and never commit rely on
-     * the broker to remove the group; otherwise they would fill the shard.
+     * The retention of an empty classic group that has no offsets. Kafka applications that use a
+     * random group id and never commit rely on the broker to remove the group; otherwise they would
+     * fill the shard.
      */
     private static final Duration RETENTION_WITHOUT_OFFSETS = Duration.ofMinutes(10);
 

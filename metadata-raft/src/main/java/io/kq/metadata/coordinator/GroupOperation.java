@@ -39,7 +39,7 @@ public interface GroupOperation<R> {
     }
 
     /** Additional records to write with the membership change. */
-    default List<ShardRecord> besides(GroupImage known) {
+    default List<ShardRecord> additionalRecords(GroupImage known) {
         return List.of();
     }
 

@@ -1,6 +1,6 @@
 package io.kq.metadata.coordinator;
 
-import io.kq.metadata.coordinator.TopicSweep.Concerned;
+import io.kq.metadata.coordinator.TopicSweep.AffectedGroup;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.SubscribedTopics;
 import io.kq.metadata.group.TopicIndex;
@@ -15,22 +15,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Brings groups up to date with the topics, a few in each batch, so that the requests of clients
- * are decided in between. Soft state of one coordinator term; loop thread only.
+ * Updates groups after topics or ACLs have changed. Each batch reviews only a limited number of
+ * groups, so that client requests are served in between. Its state is not replicated, and ends with
+ * the coordinator. Loop thread only.
  */
 final class GroupReview {
 
-    /** Each change may cost an assignment, ahead of the requests that arrive later. */
+    /**
+     * Limits the groups changed in one step, because each may need an assignment, which delays the
+     * requests that arrive later.
+     */
     private static final int CHANGES_PER_STEP_MAX = 256;
 
     private final CoordinatorPorts ports;
     private final Consumer<ActiveCoordinator.Waiting> queue;
 
-    /** By group, oldest first. */
-    private final Map<String, Concerned> due = new LinkedHashMap<>();
+    /** The groups that await a review, by id, oldest first. */
+    private final Map<String, AffectedGroup> due = new LinkedHashMap<>();
 
-    /** The groups whose patterns were still being matched. */
-    private final Map<String, Concerned> deferred = new LinkedHashMap<>();
+    /**
+     * The groups whose review is retried on the next tick, because their topic patterns were still
+     * being matched.
+     */
+    private final Map<String, AffectedGroup> deferred = new LinkedHashMap<>();
 
     private boolean stepQueued;
 
@@ -40,14 +47,14 @@ final class GroupReview {
     }
 
     /** Adds groups, and starts to review them in this batch. */
-    void add(List<Concerned> groups, ShardBatchBuilder batch) {
-        groups.forEach(group -> due.merge(group.groupId(), group, Concerned::and));
+    void add(List<AffectedGroup> groups, ShardBatchBuilder batch) {
+        groups.forEach(group -> due.merge(group.groupId(), group, AffectedGroup::and));
         step(batch);
     }
 
     /** Retries the deferred groups. */
     void tick() {
-        deferred.forEach((id, group) -> due.merge(id, group, Concerned::and));
+        deferred.forEach((id, group) -> due.merge(id, group, AffectedGroup::and));
         deferred.clear();
         queueStep();
     }
@@ -58,7 +65,7 @@ final class GroupReview {
         while (!due.isEmpty()
                 && changes < CHANGES_PER_STEP_MAX
                 && ports.clock().nanoTime() - endNanos < 0) {
-            Concerned group = due.values().iterator().next();
+            AffectedGroup group = due.values().iterator().next();
             due.remove(group.groupId());
             try {
                 if (group.certain() || isBehind(group.groupId())) {
@@ -84,7 +91,7 @@ final class GroupReview {
                         && !new SubscribedTopics(topics).of(group).equals(group.partitionCounts()));
     }
 
-    private void change(Concerned group, ShardBatchBuilder batch) {
+    private void change(AffectedGroup group, ShardBatchBuilder batch) {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         var unused =
                 changed.whenComplete(
@@ -96,7 +103,7 @@ final class GroupReview {
                         });
         if (ports.committed().get().groupOrEmpty(group.groupId()).ifShare().isPresent()) {
             batch.add(ShareDecisions.topicsDeleted(group.groupId(), group.gone()), changed);
-            // If the shard is full, the next sweep tries again.
+            // If the shard is full this fails, and the next periodic review tries again.
             batch.add(
                     new ShareDecisions(ports.decisions()).topicsGrown(group.groupId()),
                     new CompletableFuture<>());
@@ -105,8 +112,8 @@ final class GroupReview {
         }
     }
 
-    private void defer(Concerned group) {
-        deferred.merge(group.groupId(), group, Concerned::and);
+    private void defer(AffectedGroup group) {
+        deferred.merge(group.groupId(), group, AffectedGroup::and);
     }
 
     /**

@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides a Kafka client's commit, by the rules of the group's type (classic rule 13). Pure. */
+/**
+ * Validates a Kafka client's OffsetCommit by the rules of the group's type (classic rule 13), and
+ * computes its records. It has no side effects.
+ */
 final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<GroupError> {
 
     private final GroupDecisions decisions;
@@ -51,7 +54,7 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         this.commits = Map.copyOf(commits);
     }
 
-    /** Without a retention time. */
+    /** Creates a commit without a retention time of its own. */
     KafkaCommit(
             GroupDecisions decisions,
             String groupId,
@@ -71,7 +74,8 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         Optional<Group> group = image.group(groupId).map(GroupImage::group);
         GroupError error = check(group);
         if (error != GroupError.NONE) {
-            // A replaced coordinator must not tell a valid member that it is fenced.
+            // The error waits for a log entry that confirms the leadership. Otherwise a deposed
+            // coordinator could fence a valid member.
             return new Decided<>(List.of(), new CommitOutcome(error, Map.of()), true);
         }
         OffsetMemoryCheck room = decisions.room(image, groupId);
@@ -104,8 +108,9 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
     }
 
     /**
-     * Kafka lists a group that only stores offsets as a classic group without a protocol type.
-     * Before the upgrade, the offsets alone create an empty consumer group.
+     * Returns the records that create the group for a commit. As in Kafka, a group that only stores
+     * offsets is a classic group without a protocol type. If {@code metadata.version} has no
+     * classic groups yet, no record is needed: the offsets alone create an empty consumer group.
      */
     List<ShardRecord> creation(ShardImage image, long nowMillis) {
         GroupDecisions.requireRoom(image, groupId);
@@ -131,11 +136,15 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
 
     @Override
     public GroupError onShare(ShareGroup group) {
-        // No objection to the member: the offsets are rejected for the group's type.
+        // Not a member error: OffsetMemoryCheck rejects the commit, because share groups have no
+        // committed offsets.
         return GroupError.NONE;
     }
 
-    /** In its current epoch a member may commit any partition; in an older one, only its own. */
+    /**
+     * A member that sends its current epoch may commit any partition. With an older epoch, it may
+     * commit only partitions that it owns.
+     */
     @Override
     public GroupError onConsumer(ConsumerGroup group) {
         GroupMember known = group.members().get(member.memberId());

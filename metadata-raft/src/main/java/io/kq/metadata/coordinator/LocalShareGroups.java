@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
 
 /** The share groups of one shard on this node. Futures complete on the coordinator's loop. */
 record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
-    /** Errors about the state of a group, which a replaced coordinator may have wrong. */
+    /**
+     * Errors that depend on a group's state. A deposed coordinator could return them wrongly, so
+     * they are sent only after the leadership is confirmed.
+     */
     private static final Set<ErrorCode> FROM_STATE =
             Set.of(
                     ErrorCode.UNKNOWN_MEMBER,
@@ -30,8 +33,9 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
                 loop.<ShareHeartbeatReply>enqueued(
                         (coordinator, reply) -> {
                             if (coordinator.isStalled()) {
-                                // Another coordinator may be timing it out. Here it still counts as
-                                // heard.
+                                // This node cannot commit, so the member should look for a newer
+                                // coordinator. The heartbeat still restarts its session timeout
+                                // here.
                                 reply.completeExceptionally(coordinator.quorumLost());
                             }
                             coordinator.shareGroups().heartbeat(heartbeat, reply);
@@ -79,9 +83,9 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
     }
 
     /**
-     * The shard once an entry has proved that this node still leads it. Not the image that the read
-     * was decided on: two resets in one entry have the same state epoch, so only the last may be
-     * seen.
+     * Returns the committed image, once a log entry has confirmed that this node still leads. It
+     * does not return the image that the read operation saw, which may be from the middle of a
+     * batch: two resets in one batch have the same state epoch, so readers must see only the last.
      */
     private CompletableFuture<ShardImage> committed() {
         return loop.submit(ShardOperation.read(image -> true)).thenApply(led -> loop.committed());

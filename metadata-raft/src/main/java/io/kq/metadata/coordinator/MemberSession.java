@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The soft state of one consumer group member: its stream, its timers, and the last assignment that
- * it was sent. None of this is replicated. Time is passed in. Loop thread only.
+ * The session of one consumer group member: its stream, its timers, and the last assignment that it
+ * was sent. None of this is replicated. Time is passed in. Loop thread only.
  *
  * <p>The session expires if the member stays disconnected, sends no heartbeat for its session
  * timeout (rule 2), or does not revoke partitions within its rebalance timeout (rule 8).
@@ -47,7 +47,10 @@ final class MemberSession {
 
     private int sentVersion = NO_VERSION;
 
-    /** The partitions that its last assignment marked as having a pending offset. */
+    /**
+     * The partitions that the last assignment sent reported as having an offset in an open
+     * transaction.
+     */
     private Set<TopicIdPartition> sentPending = Set.of();
 
     /** Since when the member has had partitions to revoke; null if it has none. */
@@ -83,12 +86,12 @@ final class MemberSession {
         return old == next ? Optional.empty() : Optional.ofNullable(old);
     }
 
-    /** Suspends the disconnect timer until the matching {@link #joinDone}. */
-    void joins() {
+    /** Suspends the disconnect timer until the matching {@link #onJoinEnded}. */
+    void onJoinStarted() {
         pendingJoins++;
     }
 
-    void joinDone(long nowNanos) {
+    void onJoinEnded(long nowNanos) {
         if (pendingJoins > 0 && --pendingJoins == 0 && stream == null) {
             lastHeartbeatNanos = nowNanos;
         }
@@ -111,7 +114,7 @@ final class MemberSession {
         return Optional.ofNullable(stream);
     }
 
-    void heard(long nowNanos) {
+    void onActivity(long nowNanos) {
         lastHeartbeatNanos = nowNanos;
     }
 
@@ -119,7 +122,7 @@ final class MemberSession {
      * Updates the revocation timer, and sends the assignment if it has a new version or one of its
      * pending offsets has been resolved.
      */
-    void tell(GroupImage group, GroupMember member, long nowNanos) {
+    void sendAssignment(GroupImage group, GroupMember member, long nowNanos) {
         info = member.info();
         if (!member.isRevoking()) {
             revokingSinceNanos = null;
@@ -146,7 +149,7 @@ final class MemberSession {
         }
     }
 
-    /** A classic member has fetched this version of its assignment. */
+    /** Records that a classic member has fetched this version of its assignment. */
     void synced(int version) {
         sentVersion = version;
     }
@@ -156,7 +159,7 @@ final class MemberSession {
     }
 
     /** Returns the reason if the session has expired. Each expiry is reported only once. */
-    Optional<String> death(long nowNanos) {
+    Optional<String> takeExpiryReason(long nowNanos) {
         if (leaving) {
             return Optional.empty();
         }
@@ -184,7 +187,7 @@ final class MemberSession {
                 : Optional.empty();
     }
 
-    /** When {@link #death} reports a cause, unless the session changes before. */
+    /** The time at which the session expires, unless it changes before then. */
     long expiryNanos() {
         boolean disconnected = stream == null && pendingJoins == 0;
         long expiry =
@@ -223,7 +226,7 @@ final class MemberSession {
     }
 
     /** Cancels a removal that failed, so that the expiry is reported again. */
-    void spare() {
+    void cancelRemoval() {
         leaving = false;
     }
 }

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of all consumer group members in a shard. It sends committed assignments to their
- * streams, and finds the sessions that have expired. This is soft state, which each new coordinator
- * rebuilds from the committed image. Loop thread only.
+ * streams, and finds the sessions that have expired. Sessions are not replicated: each new
+ * coordinator rebuilds them from the committed image. Loop thread only.
  */
 final class MemberSessions {
 
@@ -26,7 +26,10 @@ final class MemberSessions {
 
     private final Map<MemberStream, MemberSession> byStream = new HashMap<>();
 
-    /** Invariant: each session that is not leaving is due at its expiry or earlier. */
+    /**
+     * Invariant: each session is checked no later than its expiry, unless its member is already
+     * being removed.
+     */
     private final Deadlines<MemberSession> deadlines = new Deadlines<>();
 
     /** Creates a session without a stream for every member in {@code image}. */
@@ -72,18 +75,18 @@ final class MemberSessions {
      * Notes a queued join, so that a reconnecting member does not expire while it awaits the
      * commit.
      */
-    void joins(Membership membership) {
+    void onJoinStarted(Membership membership) {
         MemberSession session = get(membership.groupId(), membership.memberId());
         if (session != null) {
-            session.joins();
+            session.onJoinStarted();
         }
     }
 
     /** Notes that a join was committed or rejected. */
-    void joinDone(Membership membership, long nowNanos) {
+    void onJoinEnded(Membership membership, long nowNanos) {
         MemberSession session = get(membership.groupId(), membership.memberId());
         if (session != null) {
-            session.joinDone(nowNanos);
+            session.onJoinEnded(nowNanos);
             scheduleCheck(session);
         }
     }
@@ -105,7 +108,7 @@ final class MemberSessions {
         scheduleCheck(session);
         stream.joined(member);
         if (!stream.isOpen()) {
-            broken(stream, nowNanos);
+            onDisconnect(stream, nowNanos);
         }
     }
 
@@ -119,12 +122,12 @@ final class MemberSessions {
         return Optional.ofNullable(byStream.get(stream));
     }
 
-    void heard(MemberStream stream, long nowNanos) {
-        of(stream).ifPresent(session -> heard(session, nowNanos));
+    void onActivity(MemberStream stream, long nowNanos) {
+        of(stream).ifPresent(session -> onActivity(session, nowNanos));
     }
 
-    void heard(MemberSession session, long nowNanos) {
-        session.heard(nowNanos);
+    void onActivity(MemberSession session, long nowNanos) {
+        session.onActivity(nowNanos);
         scheduleCheck(session);
     }
 
@@ -133,21 +136,21 @@ final class MemberSessions {
      * Otherwise joining members would give up on a busy coordinator, and add to its load by joining
      * again.
      */
-    void beaten(MemberStream stream, long nowNanos) {
-        heard(stream, nowNanos);
+    void onHeartbeat(MemberStream stream, long nowNanos) {
+        onActivity(stream, nowNanos);
         stream.alive();
     }
 
-    /** Cancels a removal that failed, so that {@link #deaths} reports the member again. */
-    void spare(Death death) {
-        MemberSession session = get(death.groupId(), death.memberId());
+    /** Cancels a removal that failed, so that {@link #takeExpired} reports the member again. */
+    void cancelRemoval(ExpiredMember expired) {
+        MemberSession session = get(expired.groupId(), expired.memberId());
         if (session != null) {
-            session.spare();
+            session.cancelRemoval();
             scheduleCheck(session);
         }
     }
 
-    void broken(MemberStream stream, long nowNanos) {
+    void onDisconnect(MemberStream stream, long nowNanos) {
         MemberSession session = byStream.remove(stream);
         if (session != null) {
             session.detach(stream, nowNanos);
@@ -159,7 +162,7 @@ final class MemberSessions {
      * Reconciles a group's sessions with the committed image: sends changed assignments, and fences
      * the streams of removed members.
      */
-    void tell(String groupId, ShardImage image, long nowNanos) {
+    void sendAssignments(String groupId, ShardImage image, long nowNanos) {
         GroupImage known = image.groupOrEmpty(groupId);
         ConsumerGroup group = known.ifConsumer().orElseGet(() -> ConsumerGroup.empty(groupId));
         // A classic member has no stream to attach, so its session starts with its record.
@@ -176,7 +179,7 @@ final class MemberSessions {
         for (MemberSession session : List.copyOf(members.values())) {
             Optional<GroupMember> member = group.member(session.memberId);
             if (member.isPresent()) {
-                session.tell(known, member.get(), nowNanos);
+                session.sendAssignment(known, member.get(), nowNanos);
                 scheduleCheck(session);
             } else {
                 members.remove(session.memberId);
@@ -221,20 +224,21 @@ final class MemberSessions {
      *
      * @param cause the reason, as text for operators
      */
-    record Death(String groupId, String memberId, String cause) {}
+    record ExpiredMember(String groupId, String memberId, String cause) {}
 
     /** Returns the members whose sessions have expired. Each expiry is reported only once. */
-    Collection<Death> deaths(long nowNanos) {
-        List<Death> deaths = new ArrayList<>();
+    Collection<ExpiredMember> takeExpired(long nowNanos) {
+        List<ExpiredMember> expired = new ArrayList<>();
         for (MemberSession session : deadlines.takeDue(nowNanos)) {
-            session.death(nowNanos)
+            session.takeExpiryReason(nowNanos)
                     .ifPresent(
                             cause ->
-                                    deaths.add(
-                                            new Death(session.groupId, session.memberId, cause)));
+                                    expired.add(
+                                            new ExpiredMember(
+                                                    session.groupId, session.memberId, cause)));
             scheduleCheck(session);
         }
-        return deaths;
+        return expired;
     }
 
     /** How often a session has been checked for expiry. */

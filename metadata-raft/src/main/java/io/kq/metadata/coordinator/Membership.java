@@ -20,7 +20,7 @@ public record Membership(
         MemberInfo info,
         boolean resetsOffsets,
         Optional<StreamsJoin> streams) {
-    /** A join without a topology. */
+    /** Creates a join without a Kafka Streams topology. */
     public Membership(
             String groupId,
             String memberId,
@@ -30,7 +30,7 @@ public record Membership(
         this(groupId, memberId, known, info, resetsOffsets, Optional.empty());
     }
 
-    /** A member that reads new partitions from their start. */
+    /** Creates the join of a member that reads new partitions from offset 0. */
     public Membership(String groupId, String memberId, boolean known, MemberInfo info) {
         this(groupId, memberId, known, info, false);
     }

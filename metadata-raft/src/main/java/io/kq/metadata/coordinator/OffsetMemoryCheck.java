@@ -22,7 +22,10 @@ final class OffsetMemoryCheck {
     private final ShardLimits limits;
     private final Usage usage;
 
-    /** Looked up at the first growth, which most commits do not cause; -1 until then. */
+    /**
+     * The memory limit, or -1 until it is needed. Most commits need no more memory, and skip the
+     * lookup.
+     */
     private long bytesMax = -1;
 
     private long addedBytes;
@@ -33,7 +36,7 @@ final class OffsetMemoryCheck {
      */
     OffsetMemoryCheck(ShardImage image, String groupId, ShardLimits limits) {
         this.group = image.groupOrEmpty(groupId);
-        // Every path that stores an offset asks for room first.
+        // Every path that stores an offset creates this check, so share groups are rejected here.
         group.requireCommittedOffsets();
         this.limits = limits;
         this.usage = limits.offsets(image);
@@ -58,8 +61,8 @@ final class OffsetMemoryCheck {
     }
 
     /**
-     * Pending offsets are held beside the committed ones, so they may exceed the limit by a
-     * quarter.
+     * Checks that a transaction's offsets fit. They take memory in addition to the committed
+     * offsets until the transaction ends, so the shard may exceed its limit by a quarter.
      *
      * @throws RejectedException LIMIT_EXCEEDED
      */

@@ -28,18 +28,19 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The groups of a shard as participants of transactions, during one term. Loop thread only.
+ * Handles transactional offset commits and their transaction markers for the groups of one shard.
+ * An offset is pending from its commit request until the marker arrives. Loop thread only.
  *
- * <p>Why can no offset stay pending forever? A commit is registered here before it asks the
- * transaction coordinator, which confirms through its log that the transaction is open. So the
- * marker arrives after the registration: either before the offsets are written, and then it cancels
- * them, or after, and then it resolves them.
+ * <p>No offset can stay pending forever. A commit is registered here before the transaction
+ * coordinator is asked, and that coordinator confirms through its log that the transaction is open.
+ * The marker therefore arrives after the registration. If it arrives before the offsets are
+ * written, the commit is rejected. If it arrives later, it commits or aborts them.
  */
 final class PendingOffsetCommits {
 
     private record Sender(String groupId, long producerId) {}
 
-    /** A commit between its arrival and its decision. */
+    /** A commit request that has arrived, but whose offsets are not written yet. */
     private static final class Registration {
 
         /** The highest transaction number among the markers that arrived meanwhile. */
@@ -55,7 +56,10 @@ final class PendingOffsetCommits {
         this.queue = queue;
     }
 
-    /** See {@link TransactionCoordinator#commitOffsets}. */
+    /**
+     * Stores the offsets as pending, once the supplier has confirmed that the group is part of the
+     * producer's open transaction.
+     */
     CompletableFuture<CommitOutcome> commit(
             TransactionalOffsets offsets, Supplier<CompletableFuture<TransactionKey>> enlist) {
         Sender sender = new Sender(offsets.groupId(), offsets.producerId());
@@ -141,7 +145,9 @@ final class PendingOffsetCommits {
         }
         GroupImage known = image.groupOrEmpty(offsets.groupId());
         GroupError error = plain.check(image.group(offsets.groupId()).map(GroupImage::group));
-        // Kafka trusts a member's current epoch, but a client can poll a lost partition in it.
+        // Kafka accepts any partition from a member with the current epoch. That is not enough,
+        // because a client in that epoch can still have polled records of a partition that it has
+        // lost.
         if (error == GroupError.NONE && !known.consumerGroup().isEmpty()) {
             // A topic that the group does not subscribe to has no owner to protect.
             Set<UUID> consumed = known.consumerGroup().partitionCounts().keySet();
@@ -180,7 +186,10 @@ final class PendingOffsetCommits {
         return GroupError.NONE;
     }
 
-    /** A producer takes no part in a rebalance, and treats unexpected errors as fatal. */
+    /**
+     * Maps a group error to one that a producer can handle. A producer takes no part in a
+     * rebalance, and treats unexpected errors as fatal.
+     */
     private static GroupError forProducer(GroupError error, boolean exactErrors) {
         if (error == GroupError.REBALANCE_IN_PROGRESS) {
             return GroupError.NONE;
@@ -191,8 +200,9 @@ final class PendingOffsetCommits {
     }
 
     /**
-     * Applies a marker. It needs an entry even without effect, since a deposed leader may lack
-     * offsets.
+     * Applies a transaction marker, and completes with whether the transaction had pending offsets.
+     * Even if it had none, the response waits for a log entry that confirms the leadership, because
+     * a deposed coordinator might not have the offsets.
      */
     CompletableFuture<Boolean> resolve(String groupId, Marker marker) {
         TransactionKey transaction = marker.transaction();

@@ -19,10 +19,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A topic that is about to be restored. Its groups get their positions first: a member that found
- * the topic without one would repeat or skip its records.
+ * A deleted topic that is about to be restored, and the code that restores its groups' offsets. The
+ * offsets are written before the topic is created, because a consumer that found the topic without
+ * its offsets would repeat or skip records.
  *
- * @param leaderEpoch the last of its restored records
+ * @param leaderEpoch the last leader epoch of the restored records
  */
 public record RestoredTopic(String name, UUID id, int partitionCount, int leaderEpoch) {
 
@@ -48,7 +49,8 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
     private ShardOperation<Boolean> operation(GroupPositions group, GroupDecisions decisions) {
         return (image, nowMillis) -> {
             boolean isQueue = !group.queues().isEmpty();
-            // The id can belong to a group of the other type by now.
+            // Since the deletion, the group id may have been reused for the other kind of group
+            // (share or consumer).
             if (image.group(group.groupId())
                     .filter(known -> known.ifShare().isPresent() != isQueue)
                     .isPresent()) {

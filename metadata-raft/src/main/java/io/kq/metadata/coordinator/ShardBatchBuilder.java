@@ -81,7 +81,7 @@ final class ShardBatchBuilder {
     private static final class PendingChange {
         private final GroupImage known;
         private final GroupChange change;
-        private final List<ShardRecord> besides = new ArrayList<>();
+        private final List<ShardRecord> additionalRecords = new ArrayList<>();
         private final List<Reply> replies = new ArrayList<>();
         private final List<Postponed> retries = new ArrayList<>();
 
@@ -171,7 +171,7 @@ final class ShardBatchBuilder {
                 decisions.requireMemory(workingImage);
             }
             operation.addTo(pending.change);
-            pending.besides.addAll(operation.besides(pending.known));
+            pending.additionalRecords.addAll(operation.additionalRecords(pending.known));
             pending.replies.add(new Reply(reply, after -> answer(operation, after, reply)));
             pending.retries.add(new Postponed(next -> next.add(operation, reply), reply));
         } catch (RejectedException rejection) {
@@ -190,7 +190,10 @@ final class ShardBatchBuilder {
         return pending;
     }
 
-    /** Responds with an error if a later operation of the same batch has undone this one. */
+    /**
+     * Sends the operation's response. That is an error if a later operation of the same batch has
+     * undone this one.
+     */
     private static <R> void answer(
             GroupOperation<R> operation, ConsumerGroup after, CompletableFuture<R> reply) {
         try {
@@ -262,7 +265,7 @@ final class ShardBatchBuilder {
                             GroupRecords.between(pending.known.consumerGroup(), after, nowMillis));
             GroupImage current = workingImage.groupOrEmpty(after.id());
             change.addAll(decisions.knownTopicsUpdate(current, pending.change, after));
-            change.addAll(pending.besides);
+            change.addAll(pending.additionalRecords);
             if (tryAddRecords(change)) {
                 pacing.onAccepted(pending.change, after);
                 responses.add(
@@ -299,7 +302,11 @@ final class ShardBatchBuilder {
         }
     }
 
-    /** A delayed assignment must fit an entry: no request would be left to reject if it did not. */
+    /**
+     * Returns the group after the change, with its assignment delayed if {@link AssignmentPacing}
+     * asks for that. An assignment that might not fit a log entry is computed at once, because
+     * later there would be no request to fail with the error.
+     */
     private ConsumerGroup after(GroupChange change) {
         if (!pacing.delays(change)) {
             return decisions.after(change);

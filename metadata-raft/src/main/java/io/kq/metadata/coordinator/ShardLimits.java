@@ -9,14 +9,15 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The limits of the stores in one coordination shard. Any thread.
+ * The memory and count limits for the offsets, groups and transactional ids of one coordination
+ * shard. Each of these is called a store here. Any thread may call it.
  *
- * @param offsetBytesMax of committed offsets. Groups and members may take half as much, and
- *     transactional ids a quarter.
- * @param heap the shard's part of what all stores share
+ * @param offsetBytesMax the heap limit of committed offsets. Groups and members may take half as
+ *     much, and transactional ids a quarter.
+ * @param heap the shard's part of the heap budget that all stores share
  * @param evictsGroups whether idle groups are deleted near a limit: {@code offsets.eviction.enable}
- * @param expiresUnsubscribed whether {@code offsets.retention} also applies to the topics that a
- *     group with members has left
+ * @param expiresUnsubscribed whether {@code offsets.retention} also applies to the topics that an
+ *     active group no longer subscribes to
  */
 public record ShardLimits(
         LongSupplier offsetBytesMax,
@@ -24,7 +25,10 @@ public record ShardLimits(
         BooleanSupplier evictsGroups,
         BooleanSupplier expiresUnsubscribed) {
 
-    /** Divides this process's heap equally. A voter has all shards. */
+    /**
+     * Returns the limits of one shard. Every voter holds all shards, so each gets an equal part of
+     * this process's heap.
+     */
     public static ShardLimits ofOneAmong(
             IntSupplier shardCount,
             StoreHeap heap,
@@ -59,7 +63,10 @@ public record ShardLimits(
         return new Usage(image.transactions().heldBytes(), offsetBytesMax.getAsLong() / 4);
     }
 
-    /** A store's limit of bytes now: its own, or less if the shared heap is short. */
+    /**
+     * Returns a store's current limit in bytes. It is lower than the store's own limit if the
+     * shared heap budget is running out.
+     */
     long limit(Usage store) {
         return heap.limit(store.used(), store.limit(), 1);
     }

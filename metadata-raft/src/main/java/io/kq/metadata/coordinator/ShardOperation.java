@@ -32,26 +32,28 @@ public interface ShardOperation<R> {
     }
 
     /**
-     * Whether its client sends several of these at once, and goes on only when all are answered.
+     * Whether this is one of several operations that a client sends at once and waits for together,
+     * so that its response alone does not unblock the client.
      */
     default boolean isPartial() {
         return false;
     }
 
     /**
-     * The decision is part of the next log entry and will not be made again. If that entry is lost,
-     * the coordinator's term ends, so soft state may follow the decision from here on.
+     * Called when the decision is part of the next log entry and will not be repeated. It may
+     * update state that is not replicated, because that state is discarded if the entry fails to
+     * commit.
      */
     default void onAccepted(R reply) {}
 
-    /** The decision's log entry is applied, or it needed none. */
+    /** Called when the decision's log entry is applied, or when it turns out to need none. */
     default void onCommitted(R reply) {}
 
     /**
      * Wraps an operation so that it may overtake membership changes; see {@link
      * #mayOvertakeMembershipChanges}.
      */
-    static <R> ShardOperation<R> beside(ShardOperation<R> operation) {
+    static <R> ShardOperation<R> overtakingMembershipChanges(ShardOperation<R> operation) {
         return new ShardOperation<>() {
             @Override
             public Decided<R> decide(ShardImage image, long nowMillis) {

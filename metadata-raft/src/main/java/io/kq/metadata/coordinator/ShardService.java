@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The soft state and timers of one part of a coordinator: consumer groups, classic groups, share
- * groups or transactions. It lives as long as its {@link ActiveCoordinator}, which calls each of
- * these methods on all of its services. Loop thread only.
+ * The sessions, timers and other unreplicated state of one part of a coordinator: consumer groups,
+ * classic groups, share groups or transactions. It lives as long as its {@link ActiveCoordinator},
+ * which calls each of these methods on all of its services. Loop thread only.
  */
 interface ShardService {
     /** Runs the timers: about every second, or every 100 ms while one {@link #needsFastTicks}. */
@@ -22,15 +22,21 @@ interface ShardService {
     /** Extends the timers after the coordinator was paused for this long and read no heartbeats. */
     default void extendTimers(long nanos) {}
 
-    /** An entry is applied, and its requests are about to be answered. */
+    /** Called when a log entry is applied, before its responses are sent. */
     default void onCommitted(List<ShardRecord> records, ShardImage image) {}
 
-    /** The entry's responses are sent. It changed the members or offsets of these groups. */
+    /**
+     * Called after an entry's responses are sent, with the groups whose members may be affected by
+     * it.
+     */
     default void onAnswered(Set<String> groupIds, ShardImage image) {}
 
-    /** The term is over, and its queued operations are about to fail. */
+    /** Called when the coordinator stops, before its queued operations are failed. */
     default void onEnding(RejectedException error) {}
 
-    /** The queued operations have failed. The outcome of requests that still wait is unknown. */
+    /**
+     * Called after the queued operations were failed, to fail the requests that still wait. Their
+     * outcome is unknown.
+     */
     default void end(RejectedException error) {}
 }

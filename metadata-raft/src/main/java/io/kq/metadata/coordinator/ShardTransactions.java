@@ -32,8 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transaction coordinator of one shard during one term: runs requests to their response, aborts
- * transactions that time out, and removes ids that expire. Loop thread only.
+ * The transaction coordinator of one shard, for as long as its {@link ActiveCoordinator} runs. It
+ * handles requests, aborts transactions that time out, and removes expired transactional ids. Loop
+ * thread only.
  */
 final class ShardTransactions implements ShardService {
 
@@ -41,7 +42,10 @@ final class ShardTransactions implements ShardService {
 
     private static final Duration SWEEP = Duration.ofSeconds(30);
 
-    /** With a short expiration, an idle id outlives it by at most this fraction. */
+    /**
+     * Expired ids are removed at least this many times per expiration period, so that a short
+     * expiration is still accurate.
+     */
     private static final int SWEEPS_PER_EXPIRATION = 10;
 
     private static final int REMOVED_PER_SWEEP_MAX = 10_000;
@@ -97,8 +101,9 @@ final class ShardTransactions implements ShardService {
     }
 
     /**
-     * Runs one step of a restore point's cut. A release waits for a log entry that confirms the
-     * leadership, because a successor would not have held back the commit markers.
+     * Runs one step of taking a backup restore point, during which the coordinator delays commit
+     * markers. The RELEASE step waits for a log entry that confirms the leadership, because a newer
+     * coordinator would not have delayed them.
      */
     CompletableFuture<Set<String>> cut(CutStep step) {
         CompletableFuture<Set<String>> taken = completions.gate().take(step);
@@ -107,7 +112,10 @@ final class ShardTransactions implements ShardService {
                 : taken;
     }
 
-    /** The transaction as clients see it. */
+    /**
+     * Returns the transaction as clients see it: complete once all markers are written, even if
+     * that is not stored yet.
+     */
     Transaction current(Transaction stored) {
         return completions.current(stored);
     }
@@ -151,7 +159,7 @@ final class ShardTransactions implements ShardService {
                     : completedFuture(status);
         }
         if (transition instanceof Transition.AwaitMarkers await) {
-            // The unused id is dropped, because the decision may have used it.
+            // Retry without the spare producer id, because the first attempt may have used it.
             return completions
                     .await(decision.id(), await.status())
                     .thenCompose(written -> decide(decision.id(), decision.request()));
@@ -164,8 +172,9 @@ final class ShardTransactions implements ShardService {
     }
 
     /**
-     * A cluster that is restored from a backup has the logs, but not this shard's state. So a
-     * commit is acknowledged only once it is in the logs. It is decided even if the wait fails.
+     * Delays the response to a commit until its markers are written. A cluster that is restored
+     * from a backup has the partition logs but not this shard's state, so it would otherwise lose
+     * an acknowledged commit. The transaction still commits if this wait fails.
      */
     private CompletableFuture<TransactionStatus> afterMarkers(String id, TransactionStatus status) {
         return completions
@@ -185,7 +194,10 @@ final class ShardTransactions implements ShardService {
                 : cause.indefinite();
     }
 
-    /** Kafka's responses have no message, so an operator would not learn of the limit. */
+    /**
+     * Logs a rejection at the memory limit. Kafka's responses have no error message, so an operator
+     * would not learn of it otherwise.
+     */
     private void onRejected(RejectedException rejection) {
         if (rejection.code() == ErrorCode.LIMIT_EXCEEDED && !limitLogged) {
             limitLogged = true;
@@ -262,7 +274,7 @@ final class ShardTransactions implements ShardService {
                 .forEach(one -> queue.enqueue(removal(one), new CompletableFuture<>()));
     }
 
-    /** Has no effect if the id has been used meanwhile. */
+    /** Removes an idle transactional id, unless it has been used since it was selected. */
     private static ShardOperation<Boolean> removal(Transaction idle) {
         return (image, nowMillis) -> {
             boolean unchanged =

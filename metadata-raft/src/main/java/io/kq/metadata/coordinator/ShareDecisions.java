@@ -17,12 +17,16 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Turns the rules of share groups into records, within the shard's limits. Pure. */
+/**
+ * Applies the share group rules to a request, checks the shard's limits, and returns the resulting
+ * records. It has no side effects.
+ */
 record ShareDecisions(GroupDecisions decisions) {
 
     /**
-     * The sequence of the batch that is being decided. It never decreases, even when a group is
-     * deleted, and readers see only whole batches.
+     * Returns the state epoch for start offsets that are set now, which tells partition leaders
+     * that their older state is obsolete. It is the sequence number of the current batch, so it
+     * never decreases, even when a group is deleted. Readers see only whole batches.
      */
     static long stateEpoch(ShardImage image) {
         return image.lastBatchSequence() + 1;
@@ -46,7 +50,8 @@ record ShareDecisions(GroupDecisions decisions) {
         ShareGroup before = image.shareGroupOrEmpty(heartbeat.groupId());
         ShareGroup after =
                 ShareMembership.heartbeat(before, heartbeat, decisions.topics(), stateEpoch(image));
-        // Members that are there already keep running when the shard is full.
+        // Only a join or a new subscription is checked against the limits, so existing members keep
+        // running when the shard is full.
         boolean subscribes =
                 !subscription(before, heartbeat).equals(subscription(after, heartbeat));
         if (subscribes && heartbeat.epoch() != ShareHeartbeat.LEAVE) {
@@ -69,7 +74,9 @@ record ShareDecisions(GroupDecisions decisions) {
         };
     }
 
-    /** Replies with the topics that had offsets. */
+    /**
+     * Deletes an empty group's start offsets in these topics. Replies with the topics that had any.
+     */
     static ShardOperation<Set<String>> deleteOffsets(String groupId, Set<String> names) {
         return (image, nowMillis) -> {
             ShareGroup before = existing(image, groupId);

@@ -31,14 +31,18 @@ final class ShareGroups implements ShardService {
     private final Map<Member, Long> expiries = new HashMap<>();
 
     /**
-     * Invariant: each member in {@link #expiries} is due at its expiry or earlier, or again soon.
+     * Invariant: each member in {@link #expiries} is checked no later than its expiry, and then
+     * every {@link #RETRY_MILLIS} until it is removed.
      */
     private final Deadlines<Member> deadlines = new Deadlines<>();
 
-    /** The zero of the sessions' clock. Moving it forward stops all their timers for that long. */
+    /**
+     * The origin of the clock that session timers use. Advancing it extends all timers by that
+     * much.
+     */
     private long originNanos;
 
-    /** Gives every member in {@code image} a whole session. */
+    /** Starts a full session timeout for every member in {@code image}. */
     ShareGroups(CoordinatorPorts ports, ShardImage image, OperationQueue queue) {
         this.ports = ports;
         this.queue = queue;
@@ -50,7 +54,7 @@ final class ShareGroups implements ShardService {
                                     group.members()
                                             .forEach(
                                                     (id, member) ->
-                                                            heard(
+                                                            onActivity(
                                                                     new Member(group.id(), id),
                                                                     member.profile()
                                                                             .sessionMillis())));
@@ -61,7 +65,7 @@ final class ShareGroups implements ShardService {
         return TimeUnit.NANOSECONDS.toMillis(ports.clock().nanoTime() - originNanos);
     }
 
-    private void heard(Member member, int sessionMillis) {
+    private void onActivity(Member member, int sessionMillis) {
         long expiry = nowMillis() + sessionMillis;
         expiries.put(member, expiry);
         deadlines.checkBy(member, expiry);
@@ -76,7 +80,7 @@ final class ShareGroups implements ShardService {
     void heartbeat(ShareHeartbeat heartbeat, CompletableFuture<ShareHeartbeatReply> reply) {
         Member member = new Member(heartbeat.groupId(), heartbeat.memberId());
         if (expiries.containsKey(member)) {
-            heard(member, heartbeat.settings().sessionMillis());
+            onActivity(member, heartbeat.settings().sessionMillis());
             Optional<ShareGroup> unchanged =
                     ports.committed()
                             .get()
@@ -131,12 +135,15 @@ final class ShareGroups implements ShardService {
             if (reply.memberEpoch() == ShareHeartbeat.LEAVE) {
                 forget(member);
             } else {
-                heard(member, heartbeat.settings().sessionMillis());
+                onActivity(member, heartbeat.settings().sessionMillis());
             }
         }
     }
 
-    /** Removes a member unless it was heard while this waited. Replies whether it did. */
+    /**
+     * Removes a member, unless a heartbeat arrived while this operation was queued. Replies whether
+     * it did.
+     */
     private final class Expiry implements ShardOperation<Boolean> {
         private final Member member;
         private final long dueMillis;

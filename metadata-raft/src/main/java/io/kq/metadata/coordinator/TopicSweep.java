@@ -16,39 +16,51 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Finds the groups that topic changes affect, including changes that the coordinator missed. It
- * lasts for one term of the shard. Loop thread only.
+ * Finds the groups that must be updated because topics were created, expanded or deleted. A
+ * periodic scan of all groups, the sweep, also finds changes that the coordinator missed. An
+ * instance lasts for one Raft term of the shard. Loop thread only.
  *
- * <p>Topic ids reach the shard from other nodes, whose metadata can be any amount ahead of this
- * node's. So a missing topic counts as deleted only if this node's metadata is known to include its
- * creation. Either the node has seen the topic, or the shard had the id before this term and the
- * metadata shows this term, which the controller recorded later than the topic.
+ * <p>Topic ids reach the shard from other nodes, whose metadata can be far ahead of this node's, so
+ * an unknown topic may be new and not deleted. A missing topic counts as deleted only if this
+ * node's metadata is known to include its creation. That is so if the node has seen the topic. It
+ * is also so if the shard had the id before this term and the metadata shows this term, because the
+ * controller recorded the term after the topic.
  */
 final class TopicSweep {
 
-    /** Far longer than a request takes to create a topic. */
+    /**
+     * How many sweeps a topic that is being restored may stay missing. That is far longer than a
+     * restore request takes.
+     */
     private static final int EXPECTED_SWEEPS = 4;
 
     private final long term;
 
-    /** The shard at the start of the term; empty once its topics are among {@link #created}. */
+    /**
+     * The shard's image at the start of the term. It is emptied once its topics are added to {@link
+     * #created}.
+     */
     private ShardImage inherited;
 
     /** Topics whose creation this node's metadata includes. */
     private final Set<UUID> created = new HashSet<>();
 
-    /** What the last sweep did not find. Deletion is final, so it takes two sweeps in a row. */
+    /**
+     * The topics that the last sweep did not find. Deleting offsets cannot be undone, so a topic
+     * must be missing in two consecutive sweeps.
+     */
     private Set<UUID> missing = Set.of();
 
-    /** For topics that are about to be created, the sweeps until they count as {@link #created}. */
+    /**
+     * The topics that are being restored, each with the number of sweeps left until it is added to
+     * {@link #created}.
+     */
     private final Map<UUID, Integer> expected = new HashMap<>();
 
     private boolean termPublished;
 
     /**
-     * A sweep that has seen no topic yet.
-     *
-     * @param inherited contains nothing that was decided in {@code term}
+     * @param inherited the shard's image before any batch of {@code term}
      */
     TopicSweep(long term, ShardImage inherited) {
         this.term = term;
@@ -59,17 +71,26 @@ final class TopicSweep {
         return term;
     }
 
-    /** The topics of all further sweeps are from metadata that shows this term. */
+    /**
+     * Records that this node's metadata now shows this term, so all later sweeps use metadata that
+     * is at least that new.
+     */
     void onTermPublished() {
         termPublished = true;
     }
 
-    /** A commit that was in progress during the deletion can still add offsets of these topics. */
+    /**
+     * Remembers deleted topics for later sweeps, because a commit that was in progress during the
+     * deletion can still add offsets for them.
+     */
     void onDeleted(Set<UUID> topicIds) {
         created.addAll(topicIds);
     }
 
-    /** Groups get positions in a topic before its restore, which can still fail. */
+    /**
+     * Announces a topic that is being restored. Its offsets are written before it exists, so sweeps
+     * keep them for a while, and delete them if the restore has failed.
+     */
     void expect(UUID topicId) {
         expected.put(topicId, EXPECTED_SWEEPS);
     }
@@ -81,15 +102,15 @@ final class TopicSweep {
      * @param certain whether it needs an update in any case; otherwise its subscriptions are
      *     compared with the topics first
      */
-    record Concerned(String groupId, Set<UUID> gone, boolean certain) {
-        Concerned {
+    record AffectedGroup(String groupId, Set<UUID> gone, boolean certain) {
+        AffectedGroup {
             gone = Set.copyOf(gone);
         }
 
-        Concerned and(Concerned other) {
+        AffectedGroup and(AffectedGroup other) {
             Set<UUID> both = new HashSet<>(gone);
             both.addAll(other.gone);
-            return new Concerned(groupId, both, certain || other.certain);
+            return new AffectedGroup(groupId, both, certain || other.certain);
         }
     }
 
@@ -97,8 +118,8 @@ final class TopicSweep {
      * Selects the groups to review after {@code changed} topics were created or expanded, and
      * {@code removed} ones deleted. No pattern is matched here.
      */
-    static List<Concerned> changed(ShardImage image, TopicIndex changed, Set<UUID> removed) {
-        return concerned(
+    static List<AffectedGroup> changed(ShardImage image, TopicIndex changed, Set<UUID> removed) {
+        return affected(
                 image,
                 removed,
                 consumer(group -> !Collections.disjoint(group.partitionCounts().keySet(), removed)),
@@ -126,12 +147,12 @@ final class TopicSweep {
     }
 
     /** Selects the groups to review after a change of ACLs. */
-    static List<Concerned> aclsChanged(ShardImage image) {
-        return concerned(image, Set.of(), consumer(ConsumerGroup::dependsOnAcls), known -> false);
+    static List<AffectedGroup> aclsChanged(ShardImage image) {
+        return affected(image, Set.of(), consumer(ConsumerGroup::dependsOnAcls), known -> false);
     }
 
     /** Selects the groups for the periodic review, which finds changes that were missed. */
-    List<Concerned> sweep(ShardImage image, TopicIndex topics) {
+    List<AffectedGroup> sweep(ShardImage image, TopicIndex topics) {
         if (termPublished) {
             created.addAll(knownTopics(inherited));
             inherited = ShardImage.EMPTY;
@@ -148,7 +169,7 @@ final class TopicSweep {
         missing = new HashSet<>(created);
         missing.removeAll(existing);
         gone.retainAll(missing);
-        return concerned(
+        return affected(
                 image,
                 gone,
                 known -> false,
@@ -159,21 +180,21 @@ final class TopicSweep {
         return known -> known.ifConsumer().filter(condition).isPresent();
     }
 
-    private static List<Concerned> concerned(
+    private static List<AffectedGroup> affected(
             ShardImage image,
             Set<UUID> removed,
             Predicate<GroupImage> certainly,
             Predicate<GroupImage> possibly) {
-        List<Concerned> concerned = new ArrayList<>();
+        List<AffectedGroup> affected = new ArrayList<>();
         for (GroupImage group : image.groups().values()) {
             Set<UUID> gone = removed.isEmpty() ? new HashSet<>() : knownTopics(group);
             gone.retainAll(removed);
             boolean certain = !gone.isEmpty() || certainly.test(group);
             if (certain || possibly.test(group)) {
-                concerned.add(new Concerned(group.group().id(), gone, certain));
+                affected.add(new AffectedGroup(group.group().id(), gone, certain));
             }
         }
-        return concerned;
+        return affected;
     }
 
     private static Set<UUID> knownTopics(ShardImage image) {

@@ -54,7 +54,10 @@ final class TransactionCompletions {
         return gate;
     }
 
-    /** Starts or forgets the markers of a transactional id, as its committed state requires. */
+    /**
+     * Starts writing the transaction's markers if its committed state is PREPARE_COMMIT or
+     * PREPARE_ABORT. In any other state, it stops tracking the transactional id.
+     */
     void follow(Transaction transaction) {
         String id = transaction.id();
         if (!transaction.state().isCompleting()) {
@@ -84,7 +87,10 @@ final class TransactionCompletions {
                 .filter(one -> one.delivery().delivers(status.latest()));
     }
 
-    /** The transaction as completed if all its markers are written, and otherwise as it is. */
+    /**
+     * Returns the transaction in its completed state if all its markers are written, and otherwise
+     * unchanged.
+     */
     Transaction current(Transaction stored) {
         return isDelivered(stored) ? stored.with(stored.status().completed()) : stored;
     }
@@ -97,7 +103,8 @@ final class TransactionCompletions {
     }
 
     /**
-     * Completes when the markers of a committed status are written, or fails after a short time.
+     * Completes when the transaction's markers are written. Fails with CONCURRENT_TRANSACTIONS
+     * after {@link #WAIT_MAX}, or if too many requests are waiting.
      */
     CompletableFuture<Void> await(String id, TransactionStatus status) {
         Completion completion = find(id, status).orElse(null);
@@ -123,7 +130,10 @@ final class TransactionCompletions {
                 });
     }
 
-    /** Stores the completions that no later request has carried. */
+    /**
+     * Stores the completed state of each transaction whose markers are written. Usually the
+     * producer's next request has already stored it.
+     */
     void flush() {
         for (Map.Entry<String, Completion> one : byId.entrySet()) {
             if (one.getValue().delivery().isDone()) {

@@ -19,8 +19,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The transaction requests of one shard's coordinator: for the transactional ids of the shard, and
- * for its groups as participants. Any thread may call; the callbacks of the futures must not block.
+ * The transaction API of one coordination shard, the counterpart of Kafka's transaction
+ * coordinator. It serves the transactional ids that hash to the shard. It also accepts
+ * transactional offset commits and transaction markers for the shard's groups. Any thread may call
+ * it, and callbacks on its futures must not block.
  *
  * <p>Besides the errors of {@link TransactionErrors}, a future can fail with NOT_COORDINATOR,
  * QUORUM_LOST, OVERLOADED, MESSAGE_TOO_LARGE and UPGRADE_NEEDED.
@@ -36,19 +38,21 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * Completes with the resulting status once it is replicated. A commit also waits for its
-     * markers.
+     * Applies a request to a transactional id. Completes with the resulting status once that is
+     * replicated. A request to commit also waits until the commit markers are written.
      */
     public CompletableFuture<TransactionStatus> submit(String id, TransactionRequest request) {
         return call(coordinator -> coordinator.transactions().handle(id, request));
     }
 
     /**
-     * Adds a partition on behalf of its leader, whose log has all the producer's recent markers. A
-     * partition that is in the transaction already needs no log entry. This coordinator may be
-     * deposed and the transaction over, but that is safe: the partition rejects the write if it has
-     * the marker of that transaction number. A producer has no such check, so its own requests must
-     * use {@link #submit}.
+     * Adds a partition to a transaction at the request of the partition's leader (KIP-890).
+     *
+     * <p>If the partition is already in the transaction, this responds from local state, without a
+     * log entry. That state is stale if this coordinator was deposed and the transaction has ended.
+     * This is safe for a leader: its log has the producer's recent markers, and it rejects a write
+     * to a transaction whose marker it has. A producer has no such check, so its requests must use
+     * {@link #submit}.
      */
     public CompletableFuture<TransactionStatus> enlist(String id, TransactionRequest.Add add) {
         Optional<TransactionStatus> open =
@@ -67,12 +71,17 @@ public final class TransactionCoordinator {
                 .filter(status -> status.producer().equals(add.producer()));
     }
 
-    /** Takes part in the cut of a restore point. */
+    /**
+     * Runs one step of taking a backup restore point. For that, all coordinators briefly delay
+     * their commit markers, so that the backup has each transaction entirely or not at all.
+     *
+     * @return for the HOLD step, the groups in the transactions that committed since the WATCH step
+     */
     public CompletableFuture<Set<String>> cut(CutStep step) {
         return call(coordinator -> coordinator.transactions().cut(step));
     }
 
-    /** Empty if the id does not exist. */
+    /** Returns the state of a transactional id, or empty if the id does not exist. */
     public CompletableFuture<Optional<Transaction>> describe(String id) {
         return call(
                 coordinator ->
@@ -118,10 +127,11 @@ public final class TransactionCoordinator {
     }
 
     /**
-     * Stores offsets as pending in a group of this shard, all or none.
+     * Handles TxnOffsetCommit for a group of this shard. It stores all of the offsets or none, and
+     * they stay pending until {@link #writeMarker}.
      *
-     * @param enlist adds the group to the producer's transaction, or verifies that it is in it, by
-     *     {@link #submit} at that transaction's coordinator. Called once, on the loop.
+     * @param enlist calls {@link #submit} at the transaction's coordinator, to add the group to the
+     *     transaction or to verify that it was added. It is called once, on the coordinator's loop.
      */
     public CompletableFuture<CommitOutcome> commitOffsets(
             TransactionalOffsets offsets, Supplier<CompletableFuture<TransactionKey>> enlist) {

@@ -22,14 +22,17 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Turns a request into the shard's records: applies the protocol, and the shard's limits.
+ * Applies {@link TransactionProtocol} to one request, checks the shard's limits, and returns the
+ * resulting records.
  *
- * <p>Every response, and every error, waits for a log entry. A deposed coordinator could otherwise
- * fence a valid producer, or confirm a commit with the outcome of the transaction before it.
+ * <p>Every response and every error waits for a log entry that confirms the leadership. A deposed
+ * coordinator could otherwise fence a valid producer, or respond to a commit with the outcome of
+ * the previous transaction.
  *
- * @param completion completes a transaction whose markers are all written. The next request carries
- *     that record, so that a transaction costs two log entries and not three.
- * @param unusedProducerId present after {@link Transition.AwaitProducerId}
+ * @param completion moves a transaction to its completed state if all its markers are written. That
+ *     state is stored with this request, so a transaction costs two log entries and not three.
+ * @param unusedProducerId present when the request is retried after {@link
+ *     Transition.AwaitProducerId}
  */
 record TransactionDecision(
         GroupDecisions limits,
@@ -100,8 +103,8 @@ record TransactionDecision(
     }
 
     /**
-     * A decided transaction stays as it is until its markers are written (T3), and no epoch falls
-     * (T5).
+     * Asserts that a transaction in PREPARE_COMMIT or PREPARE_ABORT does not change until its
+     * markers are written, and that a producer's epoch never decreases (invariants T3 and T5).
      */
     private void checkChange(TransactionStatus old, TransactionStatus next) {
         Invariant.check(

@@ -9,9 +9,10 @@ import java.util.Map;
  *
  * @param member the consumer that read the records; empty ids if the producer does not name it
  * @param generation its generation or member epoch; negative if the producer does not name it
- * @param strict stricter than Kafka: a group with members takes offsets only from them, and a
- *     transaction's offsets never decrease
- * @param exactErrors the producer knows STALE_MEMBER_EPOCH and GROUP_ID_NOT_FOUND (KIP-1319)
+ * @param strict whether two rules apply that Kafka lacks: a group with members accepts offsets only
+ *     from a member, and an offset never decreases within a transaction
+ * @param exactErrors whether the producer understands STALE_MEMBER_EPOCH and GROUP_ID_NOT_FOUND
+ *     (KIP-1319)
  */
 public record TransactionalOffsets(
         String transactionalId,
@@ -27,7 +28,7 @@ public record TransactionalOffsets(
         commits = Map.copyOf(commits);
     }
 
-    /** Offsets under Kafka's rules. */
+    /** Creates offsets with neither the strict rules nor the errors of KIP-1319. */
     public TransactionalOffsets(
             String transactionalId,
             long producerId,
@@ -38,7 +39,10 @@ public record TransactionalOffsets(
         this(transactionalId, producerId, groupId, member, generation, commits, false, false);
     }
 
-    /** Whether the group can fence the consumer. Clients older than KIP-447 do not name it. */
+    /**
+     * Whether the request identifies the consumer, so that the group can fence it. Clients older
+     * than KIP-447 do not.
+     */
     boolean namesMember() {
         return generation >= 0 || !member.memberId().isEmpty() || !member.instanceId().isEmpty();
     }

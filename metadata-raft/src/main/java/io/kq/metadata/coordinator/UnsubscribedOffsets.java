@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** Finds the expired offsets of topics that a group in use has left (KIP-496). Pure. */
+/**
+ * Finds the offsets that have passed their retention in topics that an active group no longer
+ * consumes (KIP-496). The methods are pure functions.
+ */
 final class UnsubscribedOffsets {
 
     private UnsubscribedOffsets() {}
@@ -50,9 +53,11 @@ final class UnsubscribedOffsets {
     }
 
     /**
-     * The topics that consumers outside the group, or a mirror, still commit to. An idle partition
-     * of such a topic keeps its offset. Empty unless the group is a classic one that has had no
-     * members for the retention.
+     * Returns the topics that a group without members still uses, because consumers with manual
+     * assignment or a mirror commit to them. An idle partition of such a topic keeps its offset.
+     *
+     * @return empty, so that nothing expires, unless the group is a classic group that has had no
+     *     members for {@code retention}
      */
     private static Optional<Set<UUID>> recentlyCommitted(
             GroupImage group, Set<TopicIdPartition> old, Duration retention, long nowMillis) {
@@ -73,7 +78,7 @@ final class UnsubscribedOffsets {
         return Optional.of(ids);
     }
 
-    /** Empty if the subscriptions are not known. */
+    /** Returns the topics that the members subscribe to, or empty if that is not known. */
     private static Optional<Set<UUID>> subscribed(GroupImage group, TopicIndex topics) {
         if (group.group() instanceof ConsumerGroup consumer) {
             return Optional.of(consumer.partitionCounts().keySet());

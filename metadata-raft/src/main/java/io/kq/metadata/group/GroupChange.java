@@ -189,7 +189,8 @@ public final class GroupChange {
      * Cancels the revocation of partitions that a member has not been told of (rule 6). Those that
      * are not in its target are revoked again. Ignored unless {@code version} is its current one.
      */
-    public GroupChange kept(String memberId, int version, Set<TopicIdPartition> partitions) {
+    public GroupChange cancelRevocation(
+            String memberId, int version, Set<TopicIdPartition> partitions) {
         GroupMember member = members.get(memberId);
         if (member != null && member.version() == version) {
             Map<TopicIdPartition, Integer> revoking = new HashMap<>(member.revoking());

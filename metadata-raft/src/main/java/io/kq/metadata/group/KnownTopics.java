@@ -154,7 +154,7 @@ public record KnownTopics(
      * Partitions that {@code next} knows and that were made since this was known: of a topic that
      * the group wants for the first time there are none.
      */
-    public Set<TopicIdPartition> madeUntil(KnownTopics next, TopicIndex topics) {
+    public Set<TopicIdPartition> newPartitionsIn(KnownTopics next, TopicIndex topics) {
         if (next.partitionCounts.equals(partitionCounts)) {
             return Set.of();
         }

@@ -138,7 +138,7 @@ final class PollingMember implements MemberStream {
             acknowledgedEpoch = heartbeat.epoch();
             heartbeat.owned().ifPresent(reconciliation::reported);
         }
-        coordinator.heard(this);
+        coordinator.onActivity(this);
         releaseIfRevoked(member);
         MemberInfo info = heartbeat.applyTo(member.info()).withSessionMillis(sessionMillis);
         if (!stopped && !info.equals(member.info())) {
@@ -219,7 +219,8 @@ final class PollingMember implements MemberStream {
                     member,
                     coordinator
                             .decisions()
-                            .kept(identity.groupId(), member.id(), member.version(), kept));
+                            .cancelRevocation(
+                                    identity.groupId(), member.id(), member.version(), kept));
         }
     }
 

@@ -137,7 +137,7 @@ class MemberSessionsTest {
     void anyMessageKeepsTheSessionAlive() {
         SimulatedMember member = SimulatedMember.join(shard, "m1");
         for (int i = 0; i < 30; i++) {
-            shard.coordinator.heard(member);
+            shard.coordinator.onActivity(member);
             shard.pass(Duration.ofMillis(500));
         }
         assertThat(members()).containsExactly("m1");

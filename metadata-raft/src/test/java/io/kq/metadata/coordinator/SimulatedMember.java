@@ -60,7 +60,7 @@ final class SimulatedMember implements MemberStream {
 
     void breaks() {
         open = false;
-        shard.coordinator.broken(this);
+        shard.coordinator.onDisconnect(this);
         shard.loop.runDue();
     }
 
@@ -70,7 +70,7 @@ final class SimulatedMember implements MemberStream {
     }
 
     void beats() {
-        shard.coordinator.beaten(this);
+        shard.coordinator.onHeartbeat(this);
         shard.loop.runDue();
     }
 

@@ -70,7 +70,8 @@ public final class StreamingMember {
      * The result of a commit.
      *
      * @param rejected the partitions that were not committed
-     * @param failure if present, none of the others was committed either, or that is unknown
+     * @param failure if present, the commit of the other partitions failed too, or its outcome is
+     *     unknown
      */
     public record Committed(
             Map<NamedPartition, RejectedException> rejected, Optional<Throwable> failure) {}
@@ -169,7 +170,7 @@ public final class StreamingMember {
      */
     public void release(int version) {
         Membership member = joined();
-        coordinator.heard(stream);
+        coordinator.onActivity(stream);
         var unused =
                 coordinator
                         .submit(
@@ -196,7 +197,7 @@ public final class StreamingMember {
                                 () ->
                                         new RejectedException(
                                                 ErrorCode.INTERNAL, failure.toString())));
-        coordinator.broken(stream);
+        coordinator.onDisconnect(stream);
     }
 
     /**
@@ -243,12 +244,12 @@ public final class StreamingMember {
 
     /** Keeps the session alive; the coordinator responds on the stream. */
     public void heartbeat() {
-        coordinator.beaten(stream);
+        coordinator.onHeartbeat(stream);
     }
 
     /** Keeps the session alive, for a message that does not reach the coordinator. */
     public void active() {
-        coordinator.heard(stream);
+        coordinator.onActivity(stream);
     }
 
     /**
@@ -262,8 +263,8 @@ public final class StreamingMember {
         return !member.info().isStatic();
     }
 
-    /** The stream has ended. */
+    /** Reports that the stream has ended. The member is removed unless it reconnects in time. */
     public void disconnected() {
-        coordinator.broken(stream);
+        coordinator.onDisconnect(stream);
     }
 }
