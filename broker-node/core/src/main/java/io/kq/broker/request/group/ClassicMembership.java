@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Membership in classic groups. Every method throws a {@link RejectedException} if the request is
- * denied or invalid, or if this node is not the coordinator. Any thread.
+ * Authorizes and validates the JoinGroup, SyncGroup, Heartbeat and LeaveGroup requests of Kafka's
+ * classic group protocol, and passes them to the coordinator. Every method throws a {@link
+ * RejectedException} if the request is denied or invalid, or if this node is not the coordinator.
+ * Any thread.
  */
 public final class ClassicMembership {
 
@@ -59,7 +61,10 @@ public final class ClassicMembership {
         this.warnings = new JoinWarnings("classic", clock);
     }
 
-    /** Completes when the member is in a generation, which may take the rebalance timeout. */
+    /**
+     * Completes when the member has joined the group's next generation, which may take the
+     * rebalance timeout.
+     */
     public CompletableFuture<JoinResponse> join(RequestContext context, Join join) {
         CoordinatorLoop coordinator = coordinator(context, join.groupId());
         CompletableFuture<JoinResponse> response;

@@ -18,8 +18,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Reads and writes the groups' positions in a topic across all coordination shards, by calling each
- * shard's coordinator.
+ * Reads all groups' positions in a topic when it is deleted, and writes them back when it is
+ * restored, by calling the coordinator of each shard. A position is a committed offset or a share
+ * group's progress.
  *
  * @param remote creates the client for a shard that another node coordinates
  */

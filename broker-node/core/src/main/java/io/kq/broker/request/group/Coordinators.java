@@ -137,10 +137,10 @@ public final class Coordinators {
     }
 
     /**
-     * The shards whose groups this node returns for ListGroups, which a client sends to every live
-     * broker on a listener. These are the shards that it coordinates. The live broker with the
-     * lowest id adds those whose leader the client does not ask, so that their groups are never
-     * silently missing.
+     * Returns the shards whose groups this node includes in its ListGroups response. A client sends
+     * that request to every live broker on its listener, so each node lists the shards that it
+     * coordinates. If a shard's leader is unknown or is not such a broker, the live broker with the
+     * lowest id lists it, so that its groups are never silently missing.
      */
     public List<Integer> ownShards(String listener) {
         MetadataImage image = published.get();

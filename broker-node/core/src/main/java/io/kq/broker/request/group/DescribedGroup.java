@@ -66,7 +66,10 @@ public record DescribedGroup(
         }
     }
 
-    /** A classic member's bytes for the selected protocol. Only the coordinator has them. */
+    /**
+     * A classic member's protocol metadata and assignment, as raw bytes. They are available only on
+     * the coordinator's node.
+     */
     public record Payloads(OpaqueBytes metadata, OpaqueBytes assignment) {
 
         public static final Payloads NONE = new Payloads(OpaqueBytes.EMPTY, OpaqueBytes.EMPTY);

@@ -16,10 +16,11 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * What a {@link DescribedGroup} has in addition if it is a streams group.
+ * The part of a {@link DescribedGroup} that only a streams group has.
  *
- * @param status the name of a {@link TopicProblem.Kind}; empty if there is none
- * @param shutdownRequester the member that asked all instances to stop; otherwise empty
+ * @param status the name of a {@link TopicProblem.Kind}; empty if the group's topics have no
+ *     problem
+ * @param shutdownRequester the member that asked all instances to stop; empty if none has
  */
 public record DescribedStreams(
         String status,
@@ -40,7 +41,7 @@ public record DescribedStreams(
      * One stream thread.
      *
      * @param endpoint as HOST:PORT; empty if it has none
-     * @param running includes the tasks that it must give up
+     * @param running its current tasks, including those that it must revoke
      */
     public record Member(
             String id, String processId, String endpoint, Tasks running, Tasks target) {}
@@ -84,7 +85,10 @@ public record DescribedStreams(
                 member.tasks().target());
     }
 
-    /** Only the visible topics. The status detail can name any of them. */
+    /**
+     * Returns the description with only the visible topics. If any topic is hidden, the status
+     * detail is dropped, because it may name that topic.
+     */
     DescribedStreams showing(Predicate<String> visible) {
         List<Subtopology> shown =
                 subtopologies.stream()

@@ -46,7 +46,10 @@ public final class GroupAdmin {
 
     private static final int REMOVED_MEMBERS_MAX = 1000;
 
-    /** Gives up a share group's unfinished jobs when its offsets are deleted. */
+    /**
+     * Releases a share group's hold on its unfinished records when its offsets are deleted, so that
+     * retention may remove them.
+     */
     public interface Holds {
         Holds NONE =
                 new Holds() {
@@ -60,7 +63,9 @@ public final class GroupAdmin {
                     }
                 };
 
-        /** Runs the deletion, and gives up the jobs in these topics if it succeeds. */
+        /**
+         * Runs the deletion and, if it succeeds, releases the group's hold in the selected topics.
+         */
         <T> CompletableFuture<T> releaseWith(
                 RequestContext context,
                 String groupId,

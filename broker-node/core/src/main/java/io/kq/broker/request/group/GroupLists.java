@@ -33,7 +33,7 @@ public final class GroupLists {
      * One page of a list.
      *
      * @param after the page starts after this group id; empty for the first page
-     * @param phases only groups in these states
+     * @param phases the states of the groups to include, as {@link GroupState#phase} maps them
      */
     public record Query(String after, int size, Set<ConsumerGroup.State> phases) {
 
@@ -100,7 +100,9 @@ public final class GroupLists {
                 new ArrayList<>());
     }
 
-    /** All groups of {@link Coordinators#ownShards}, for a client that asks every broker. */
+    /**
+     * Returns this node's part of a Kafka ListGroups: all groups of {@link Coordinators#ownShards}.
+     */
     public CompletableFuture<List<ListedGroup>> own(RequestContext context, String listener) {
         List<Integer> shards = coordinators.ownShards(listener);
         BiFunction<Integer, Query, CompletableFuture<Page>> source =

@@ -113,8 +113,9 @@ public final class GroupMembership {
     /**
      * Applies the heartbeat of a polling member. A member that joins without an id gets one.
      *
-     * @param intervalIsTimeout see {@link GroupSettings.ConsumerTiming}
-     * @return see {@link PollingMembers#heartbeat}
+     * @param intervalIsTimeout whether the client may use the heartbeat interval as the timeout of
+     *     its next heartbeat, as librdkafka does
+     * @return the response from {@link PollingMembers#heartbeat}
      * @throws RejectedException the request is denied or invalid, NOT_COORDINATOR or UNSUPPORTED
      */
     public CompletableFuture<HeartbeatReply> heartbeat(

@@ -96,7 +96,9 @@ public final class GroupOffsets {
     }
 
     /**
-     * Sets the offsets only if the group currently has {@code before}. See {@link OffsetCondition}.
+     * Sets the offsets only if the group currently has the offsets {@code before}
+     * (compare-and-set). Otherwise it fails with FAILED_PRECONDITION, unless the group already has
+     * {@code wanted}.
      */
     public CompletableFuture<Void> reset(
             RequestContext context,
@@ -135,7 +137,10 @@ public final class GroupOffsets {
                                                 target, groupId, offsets, expected, validateOnly)));
     }
 
-    /** Drops the authors that a client supplies, since it may send back what it has fetched. */
+    /**
+     * Clears the field that says who wrote each offset, unless the caller is trusted. A client may
+     * send back the values that it has fetched.
+     */
     private static List<PartitionOffset> withTrustedAuthors(
             RequestContext context, List<PartitionOffset> offsets) {
         return context.isTrusted()
@@ -143,7 +148,7 @@ public final class GroupOffsets {
                 : offsets.stream().map(PartitionOffset::withoutAuthor).toList();
     }
 
-    /** Commits for a member of any group type, or for a caller outside an empty group. */
+    /** Commits for a member of a group of any type, or for a non-member if the group is empty. */
     public CompletableFuture<Outcome> commitEach(
             RequestContext context, Requester requester, List<PartitionOffset> offsets) {
         return commitEach(context, requester, offsets, 0);
@@ -152,7 +157,8 @@ public final class GroupOffsets {
     /**
      * Commits with the retention time of OffsetCommit v2 to v4.
      *
-     * @param retentionMillis if positive, {@code offsets.retention} does not expire them earlier
+     * @param retentionMillis if positive, the offsets are kept at least this long, even if {@code
+     *     offsets.retention} is shorter
      */
     public CompletableFuture<Outcome> commitEach(
             RequestContext context,
@@ -315,7 +321,9 @@ public final class GroupOffsets {
                             if (error != GroupError.NONE) {
                                 return new Outcome(error, denied, List.of());
                             }
-                            // Checked first, because the metadata may catch up at any moment.
+                            // Check this before selecting the offsets. In the other order, a topic
+                            // could be unknown during the selection and known by the time of the
+                            // check.
                             boolean knowsTopics = knowsTopicsOf(group);
                             List<PartitionOffset> offsets = select(group, wanted);
                             if (!knowsTopics && offsets.size() < wanted.map(Set::size).orElse(0)) {
@@ -386,7 +394,10 @@ public final class GroupOffsets {
                         + "' has offsets of a topic that its coordinator does not know yet.");
     }
 
-    /** An older epoch is valid: the coordinator advances epochs between a member's heartbeats. */
+    /**
+     * Checks the member epoch of an offset fetch. An older epoch is valid, because the coordinator
+     * advances epochs between a member's heartbeats.
+     */
     private static GroupError checkMemberEpoch(ConsumerGroup group, Requester requester) {
         if (requester.epoch() < 0 || group.isEmpty()) {
             return GroupError.NONE;

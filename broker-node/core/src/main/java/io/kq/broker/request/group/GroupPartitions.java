@@ -31,12 +31,12 @@ public final class GroupPartitions {
         this.image = image;
     }
 
-    /** Empty if the topic is deleted. */
+    /** Returns the topic's name, or empty if the topic is deleted. */
     public Optional<String> topicName(UUID topicId) {
         return image.get().topic(topicId).map(TopicImage::name);
     }
 
-    /** Empty if there is no such topic. */
+    /** Returns the topic's id, or empty if there is no such topic. */
     public Optional<UUID> topicId(String name) {
         return image.get().topic(name).map(TopicImage::id);
     }
@@ -49,17 +49,17 @@ public final class GroupPartitions {
         return leaderEpoch <= leaderEpoch(partition);
     }
 
-    /** Zero if the topic is deleted. */
+    /** Returns the topic's partition count, or zero if the topic is deleted. */
     int partitionCount(UUID topicId) {
         return image.get().topic(topicId).map(topic -> topic.partitions().size()).orElse(0);
     }
 
-    /** The same by name. */
+    /** Returns the topic's partition count, or zero if there is no such topic. */
     int partitionCount(String name) {
         return topicId(name).map(this::partitionCount).orElse(0);
     }
 
-    /** Empty if the partition has no leader, or is deleted. */
+    /** Returns the leader's id, or empty if the partition has no leader or is deleted. */
     Optional<Integer> leader(TopicIdPartition partition) {
         return image.get()
                 .topic(partition.topicId())
@@ -137,7 +137,10 @@ public final class GroupPartitions {
                 authorToStore(OffsetAuthor.CLIENT, partition));
     }
 
-    /** The author to store. Only mirrors need it, so other topics do not spend space on it. */
+    /**
+     * Returns the author (client or mirror) to store with an offset. Only mirrors need it, so it is
+     * UNKNOWN, which takes no space, for topics that are not mirrored.
+     */
     private OffsetAuthor authorToStore(OffsetAuthor author, TopicIdPartition partition) {
         MetadataImage now = image.get();
         return now.topic(partition.topicId()).flatMap(TopicImage::mirror).isPresent()
@@ -145,7 +148,10 @@ public final class GroupPartitions {
                 : OffsetAuthor.UNKNOWN;
     }
 
-    /** As {@link #commitInKnownEpoch}, for a reset whose author can be trusted. */
+    /**
+     * Like {@link #commitInKnownEpoch}, but keeps a mirror as the offset's author. The caller must
+     * have cleared authors that came from an untrusted client.
+     */
     Commit reset(TopicIdPartition partition, PartitionOffset offset) {
         Commit commit = commitInKnownEpoch(partition, offset);
         return offset.author() == OffsetAuthor.MIRROR

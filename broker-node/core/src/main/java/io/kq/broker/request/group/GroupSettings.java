@@ -32,9 +32,11 @@ public record GroupSettings(
     public interface ConsumerTiming {
 
         /**
+         * Returns the timing of a member of this group.
+         *
          * @param intervalIsTimeout whether the client may use the heartbeat interval as the timeout
-         *     of its next heartbeat, as librdkafka does. It closes the connection then, which also
-         *     fails its pending commits.
+         *     of its next heartbeat, as librdkafka does. On that timeout it closes the connection,
+         *     which also fails its pending commits.
          */
         MemberTiming of(String groupId, boolean intervalIsTimeout);
     }

@@ -9,8 +9,8 @@ import io.kq.metadata.group.ShareGroup;
  * A group in a list.
  *
  * @param type {@link #CONSUMER}, {@link #CLASSIC}, {@link #SHARE} or {@link #STREAMS}
- * @param protocolType what the members share, such as "consumer" or "connect"; empty if the group
- *     has offsets but has never had a member
+ * @param protocolType the members' protocol type, such as "consumer" or "connect"; empty if the
+ *     group has offsets but has never had a member
  */
 public record ListedGroup(
         String id,

@@ -1,12 +1,13 @@
 package io.kq.broker.request.group;
 
 /**
- * Estimates the work of matching a part of a pattern. RE2/J advances all active elements for each
- * character, so its time is the length of the text times their number. A run of literals counts as
- * one element: only a text that repeats itself keeps more of them active. Pure.
+ * Estimates the work of matching a part of a regular expression. RE2/J simulates an NFA: for each
+ * character it advances every active element, so its time is the length of the text times the
+ * number of active elements. A run of literals counts as one element, because only a repetitive
+ * text keeps more of them active. Pure.
  *
- * @param width the elements that are active at once if the part starts at one position of the text
- * @param spread the same if it starts at every position, as after {@code .*}
+ * @param width how many elements are active at once if the part starts at one position of the text
+ * @param spread how many are active at once if it starts at every position, as after {@code .*}
  * @param charsMin the length of its shortest match
  * @param charsMax the length of its longest match
  */

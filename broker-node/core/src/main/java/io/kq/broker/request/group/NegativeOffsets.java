@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class NegativeOffsets {
 
-    /** Well below the limit of one lookup. */
+    /** The most partitions in one request to a leader, well below what a leader accepts. */
     private static final int LOOKUP_PARTITIONS_MAX = 1_000;
 
     private final GroupPartitions partitions;

@@ -51,7 +51,8 @@ final class OffsetCondition {
     }
 
     /**
-     * A client sees a stored EARLIEST as the log start offset, and other negative offsets as
+     * Compares a stored offset with one that a client has seen. A client sees a stored EARLIEST as
+     * the log start offset, so that matches any offset, and it sees other negative offsets as
      * absent.
      */
     private static boolean matches(@Nullable CommittedOffset stored, PartitionOffset wanted) {

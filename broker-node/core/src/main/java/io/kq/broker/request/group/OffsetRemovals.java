@@ -30,7 +30,7 @@ final class OffsetRemovals {
 
     private OffsetRemovals() {}
 
-    /** Removes the offsets whatever the group's members do. */
+    /** Removes the offsets, even if members subscribe to their topics. */
     static ShardOperation<Boolean> unconditional(String groupId, Set<TopicIdPartition> partitions) {
         return (image, nowMillis) ->
                 new Decided<>(records(image.groupOrEmpty(groupId), partitions), true);
@@ -129,7 +129,10 @@ final class OffsetRemovals {
                 : List.of(new OffsetsRemoved(group.group().id(), stored));
     }
 
-    /** A pending offset counts, or it would return when its transaction commits. */
+    /**
+     * Returns the given partitions that have an offset. An offset in an open transaction counts
+     * too, because it would otherwise reappear when the transaction commits.
+     */
     private static Set<TopicIdPartition> stored(
             GroupImage group, Set<TopicIdPartition> partitions) {
         return partitions.stream()

@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param topicId if present, a commit fails when the topic was deleted and recreated
  * @param leaderEpoch {@link #UNKNOWN} if the committer gave none
  * @param committedAtMillis ignored in a commit
- * @param author ignored in a client's commit
+ * @param author who wrote the offset, such as a client or a mirror; ignored in a client's commit
  */
 public record PartitionOffset(
         NamedPartition partition,
@@ -24,7 +24,7 @@ public record PartitionOffset(
     /** An unknown offset or leader epoch. */
     public static final int UNKNOWN = -1;
 
-    /** Without a recorded author. */
+    /** Creates an offset whose author is unknown. */
     public PartitionOffset(
             NamedPartition partition,
             Optional<UUID> topicId,

@@ -12,16 +12,19 @@ final class PatternChecks {
     /** The longest string of the Kafka protocol. */
     private static final int BYTES_MAX = Short.MAX_VALUE;
 
-    /** Each compiles to a table of several KiB. */
+    /** Limited because each Unicode class compiles to a table of several KiB. */
     private static final int UNICODE_CLASSES_MAX = 500;
 
     private static final int REPETITIONS_MAX = 1000;
     private static final int ELEMENTS_MAX = 40_000;
 
-    /** Matching recurses through the elements. */
+    /** Limits the longest sequence of elements, because the matcher recurses through it. */
     private static final int DEPTH_MAX = 4000;
 
-    /** A coordinator matches the pattern against every topic name on its event loop. */
+    /**
+     * Limits the matching steps per character, because a coordinator matches the pattern against
+     * every topic name on its event loop.
+     */
     private static final int WIDTH_MAX = 2000;
 
     private static final int QUOTED_CHARS_MAX = 200;

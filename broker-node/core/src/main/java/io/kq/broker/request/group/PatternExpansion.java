@@ -10,13 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What an RE2 pattern becomes when its counted repetitions are written out. RE2/J writes them out
- * without a limit. Any text has a result, but only that of a valid pattern is meaningful. Pure.
+ * Measures the size of an RE2 pattern once its counted repetitions, such as <code>a{100}</code>,
+ * are expanded. RE2/J expands them without a limit, so the size must be checked before compiling.
+ * Any text can be measured, but the result is meaningful only for a valid pattern. Pure.
  *
- * @param repetitions the largest product of counts that are nested in each other
- * @param elements characters, classes and operators; about the size of the compiled program
- * @param depth the elements on the longest path through it; bounds the recursion of a match
- * @param cost of running that program
+ * @param repetitions the largest product of nested repetition counts
+ * @param elements the number of characters, classes and operators, which is about the size of the
+ *     compiled program
+ * @param depth the number of elements on the longest path through the program, which bounds the
+ *     recursion of a match
+ * @param cost the cost of running the program
  */
 record PatternExpansion(long repetitions, long elements, long depth, MatchCost cost) {
 
@@ -33,10 +36,10 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
     /** Results are capped here, so that no product overflows. */
     private static final long CAP = Integer.MAX_VALUE;
 
-    /** RE2/J recurses for each level. */
+    /** Limits the nesting of groups, because RE2/J recurses for each level. */
     private static final int NESTING_MAX = 500;
 
-    /** Stands for a part that is nested more deeply. */
+    /** The result for a part that is nested deeper than {@link #NESTING_MAX}. */
     private static final PatternExpansion TOO_LARGE =
             new PatternExpansion(1, CAP, CAP, MatchCost.WILDCARD);
 
@@ -56,7 +59,10 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
                 cost.then(next.cost));
     }
 
-    /** Counts the bar, and the alternative that it may leave empty. */
+    /**
+     * Combines two alternatives. It adds one element for the {@code |}, and one in case an
+     * alternative is empty.
+     */
     private PatternExpansion or(PatternExpansion other) {
         return new PatternExpansion(
                 Math.max(repetitions, other.repetitions),
@@ -70,7 +76,7 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
                 repetitions, Math.min(CAP, elements + 2), Math.min(CAP, depth + 2), cost.grouped());
     }
 
-    /** Each optional copy takes an operator too. */
+    /** Repeats this part. Each optional copy also adds one operator. */
     private PatternExpansion times(long min, long max) {
         boolean unbounded = max == MatchCost.UNBOUNDED;
         long copies = Math.max(1, unbounded ? min : max);
@@ -83,10 +89,10 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
     }
 
     /**
-     * A group up to the scanner's position.
+     * A parenthesized group, as far as the scanner has read it.
      *
-     * @param alternatives those before the last bar, if there is one
-     * @param sequence what follows that bar
+     * @param alternatives the alternatives before the last {@code |}; empty if there was none
+     * @param sequence the elements after that {@code |}
      */
     private record OpenGroup(Optional<PatternExpansion> alternatives, PatternExpansion sequence) {
 
@@ -104,7 +110,7 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
     /** Reads one pattern from left to right. Single use. */
     private static final class Scanner {
 
-        /** What precedes each open group within its own group. */
+        /** For each open parenthesis, the part of the enclosing group that precedes it. */
         private final Deque<OpenGroup> enclosing = new ArrayDeque<>();
 
         private final String pattern;
@@ -114,7 +120,7 @@ record PatternExpansion(long repetitions, long elements, long depth, MatchCost c
         /** The current group without {@link #operand}. */
         private OpenGroup group = OpenGroup.EMPTY;
 
-        /** What a repetition at this point applies to. */
+        /** The last atom or group, to which a repetition operator at this position would apply. */
         private PatternExpansion operand = NOTHING;
 
         Scanner(String pattern) {

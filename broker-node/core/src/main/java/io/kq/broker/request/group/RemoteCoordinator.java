@@ -37,7 +37,10 @@ public interface RemoteCoordinator {
     CompletableFuture<List<NamedPartition>> deleteOffsets(
             Target target, String groupId, List<NamedPartition> partitions);
 
-    /** As {@link GroupAdmin#deleteUnsubscribedOffsets}. */
+    /**
+     * Deletes offsets of topics that no member subscribes to, all or none. Completes with the
+     * partitions that had an offset.
+     */
     CompletableFuture<List<NamedPartition>> deleteUnsubscribedOffsets(
             Target target, String groupId, List<NamedPartition> partitions);
 
@@ -52,6 +55,9 @@ public interface RemoteCoordinator {
     /** One page of one shard. */
     CompletableFuture<GroupLists.Page> list(Target target, int shard, GroupLists.Query query);
 
-    /** The target's share groups. Needs {@code metadata.version} 7. */
+    /**
+     * Returns a client for the share groups that the target coordinates. Needs {@code
+     * metadata.version} 7.
+     */
     ShareGroupCoordinator shareGroups(Target target);
 }

@@ -25,14 +25,19 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Reads and writes the groups' positions in a topic for one shard that this node coordinates. */
+/**
+ * Reads the groups' positions in a topic when it is deleted, and writes them back when it is
+ * restored, for one shard that this node coordinates. A position is a committed offset or a share
+ * group's progress.
+ */
 record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop timers)
         implements TopicPositions {
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
 
     @Override
     public CompletableFuture<KeptPositions> read(RequestContext context, UUID topicId) {
-        // A leader that hangs must leave time to report the other groups.
+        // Wait only half the time for partition leaders, so that one that hangs leaves time to
+        // report the other groups.
         Duration timeout = context.timeLeft(TIMEOUT_MAX).dividedBy(2);
         return loop.submit(ShardOperation.read(Function.<ShardImage>identity()))
                 .thenCompose(image -> read(image, topicId, timeout));

@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Membership in share groups. A method may throw a {@link RejectedException} instead of failing its
- * future. Any thread.
+ * Authorizes, validates and routes the heartbeats and descriptions of share groups. A method may
+ * throw a {@link RejectedException} instead of failing its future. Any thread.
  */
 public final class ShareGroupMembership {
     private final ShareGroupRouter router;
@@ -50,7 +50,8 @@ public final class ShareGroupMembership {
      *     ShareHeartbeat#LEAVE}
      * @param rackId empty if it has not changed
      * @param topicNames empty if they have not changed; required in a join
-     * @return see {@link ShareGroupCoordinator#heartbeat}
+     * @return the coordinator's response, with the errors of {@link
+     *     ShareGroupCoordinator#heartbeat}
      */
     public CompletableFuture<ShareHeartbeatReply> heartbeat(
             RequestContext context,

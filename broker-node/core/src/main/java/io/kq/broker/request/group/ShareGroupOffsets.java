@@ -45,7 +45,10 @@ public final class ShareGroupOffsets {
         this.partitions = partitions;
     }
 
-    /** Connects the partition leaders, which themselves depend on {@link ShareStarts}. */
+    /**
+     * Sets the lookup of a group's progress at the partition leaders. It is created after this
+     * object, because the leaders depend on {@link ShareStarts}.
+     */
     public void useProgress(ShareProgress leaders) {
         progress = leaders;
     }
@@ -264,8 +267,8 @@ public final class ShareGroupOffsets {
     }
 
     /**
-     * Like {@link #reset}, with positions that the group has reached in a copy of the partitions'
-     * records.
+     * Like {@link #reset}, but with positions that the group has reached in another copy of the
+     * partitions, including the records that it has finished after each start offset.
      */
     public CompletableFuture<Void> resume(
             RequestContext context, String groupId, Map<NamedPartition, SharePosition> positions) {

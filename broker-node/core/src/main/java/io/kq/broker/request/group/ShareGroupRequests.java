@@ -10,6 +10,7 @@ import java.util.function.Function;
  * The operations on share groups, apart from fetching and acknowledging records. {@link GroupAdmin}
  * and {@link GroupLists} delete and list them like other groups.
  *
+ * @param starts tells partition leaders a group's initial offsets
  * @param local returns a group's coordinator on this node, for requests that another node has
  *     authorized. It throws NOT_COORDINATOR if there is none.
  */

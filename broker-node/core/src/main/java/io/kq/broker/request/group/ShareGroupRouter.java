@@ -9,7 +9,10 @@ import java.util.function.Function;
 /** Runs requests about a share group at its coordinator. Any thread. */
 record ShareGroupRouter(Coordinators coordinators) {
 
-    /** See {@link Coordinators#call}. */
+    /**
+     * Runs a client's request at the group's coordinator. If that is another node and the request
+     * may not be forwarded, it fails with NOT_COORDINATOR.
+     */
     <A> CompletableFuture<A> call(
             RequestContext context,
             String groupId,

@@ -22,8 +22,8 @@ public interface ShareProgress {
     record Position(long startOffset, int leaderEpoch, long lag) {}
 
     /**
-     * Finds the group's position in each partition. A partition that has no state for the state
-     * epoch in {@code starts} is at that start.
+     * Finds the group's position in each partition. If a leader has no state for the state epoch in
+     * {@code starts}, which changes with each reset, the position is the offset in {@code starts}.
      *
      * @return the positions, without the partitions whose leader did not respond
      */

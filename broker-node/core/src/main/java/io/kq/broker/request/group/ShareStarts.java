@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells partition leaders where a share group starts. It does not authorize. Any thread may call
- * it, and it never blocks.
+ * Looks up, for partition leaders, the offsets at which a share group starts to consume. It does
+ * not authorize. Any thread may call it, and it never blocks.
  */
 @FunctionalInterface
 public interface ShareStarts {
@@ -16,7 +16,8 @@ public interface ShareStarts {
      * Asks the group's coordinator, and retries while it changes. The result includes every reset
      * that completed before the call.
      *
-     * @return without the partitions that the group does not have; empty if it is no share group
+     * @return the start offsets, without the partitions that have none; empty if there is no such
+     *     share group
      */
     CompletableFuture<Map<TopicIdPartition, ShareStart>> find(
             String groupId, Set<TopicIdPartition> partitions);

@@ -32,7 +32,10 @@ import java.util.concurrent.CompletableFuture;
 public final class StreamsGroups {
     private static final int CLIENT_TAGS_MAX = 20;
 
-    /** A streams group, and its topology's layout on this node's topics. */
+    /**
+     * A streams group, with the task and partition counts that its topology has in this node's
+     * metadata.
+     */
     public record Described(ConsumerGroup group, Topology topology, TopicLayout layout) {}
 
     private final Coordinators coordinators;
@@ -135,7 +138,10 @@ public final class StreamsGroups {
                         });
     }
 
-    /** A failure is stored in the group's status, where members and operators see it. */
+    /**
+     * Creates the group's missing internal topics in the background. A failure is stored in the
+     * group's status, where members and operators see it.
+     */
     private void createTopics(
             RequestContext context, CoordinatorLoop coordinator, MemberHeartbeat member) {
         Optional<Topology> topology =
@@ -183,8 +189,8 @@ public final class StreamsGroups {
     }
 
     /**
-     * The whole group. As in Kafka, the caller must be allowed to describe all its topics. The
-     * error does not name the one that it may not.
+     * Describes a streams group. As in Kafka, the caller must be allowed to describe all of its
+     * topics. A denial does not name the topic.
      */
     public CompletableFuture<Described> describe(RequestContext context, String groupId) {
         context.require(Operation.DESCRIBE_GROUPS, Resource.group(groupId));

@@ -15,11 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Creates the internal topics of streams groups, as the member whose heartbeat finds them missing.
- * No heartbeat waits for that. Any thread.
+ * Creates the internal topics of streams groups, with the permissions of the member whose heartbeat
+ * finds them missing. The heartbeat does not wait for the creation. Any thread may call it.
  */
 public final class StreamsTopics {
-    /** Each failure is audited, and every thread of an application sends heartbeats. */
+    /**
+     * The minimum time between a group's attempts. Without it, every heartbeat of every stream
+     * thread would retry, and each failure would be audited.
+     */
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
 
     private static final int ERROR_CHARS_MAX = 1_000;
@@ -34,7 +37,7 @@ public final class StreamsTopics {
     private final Creator creator;
     private final Clock clock;
 
-    /** When each group's attempt began, while it runs or after it failed. Guarded by this. */
+    /** The start time of each group's running or recently failed attempt. Guarded by this. */
     private final Map<String, Long> attemptNanos = new HashMap<>();
 
     StreamsTopics(Creator creator, Clock clock) {
@@ -45,7 +48,8 @@ public final class StreamsTopics {
     /**
      * Creates the topics, unless the group's last attempt is too recent.
      *
-     * @return why one of them could not be created, as a sentence
+     * @return why one of them could not be created, as a sentence; empty if none failed or the
+     *     attempt was skipped
      */
     CompletableFuture<Optional<String>> create(
             RequestContext context, String groupId, Supplier<List<InternalTopic>> missing) {
@@ -74,7 +78,11 @@ public final class StreamsTopics {
                 true);
     }
 
-    /** The same error each time, so that a retry writes nothing. NO_LEADER means "in progress". */
+    /**
+     * Returns the error of the first topic by name, so that a retry yields the same text and the
+     * group's status is not rewritten. NO_LEADER is ignored: it means that the creation is in
+     * progress.
+     */
     private static Optional<String> describe(Map<String, RejectedException> errors) {
         return errors.entrySet().stream()
                 .filter(error -> error.getValue().code() != ErrorCode.NO_LEADER)

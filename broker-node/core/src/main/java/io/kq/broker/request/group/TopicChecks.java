@@ -27,9 +27,9 @@ final class TopicChecks {
     }
 
     /**
-     * Authorizes the operation on the group.
+     * Authorizes the operation on the group, and returns the checks for its topics.
      *
-     * @throws RejectedException it is denied
+     * @throws RejectedException if the operation is denied
      */
     static TopicChecks afterGroup(RequestContext context, Operation operation, String groupId) {
         Resource group = Resource.group(groupId);

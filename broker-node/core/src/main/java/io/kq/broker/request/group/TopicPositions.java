@@ -9,13 +9,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Reads the groups' positions in a topic that is being deleted, and writes them back when it is
- * restored. It does not authorize, and never blocks.
+ * Reads the groups' positions (committed offsets, and share groups' progress) in a topic that is
+ * being deleted, and writes them back when it is restored. It does not authorize, and never blocks.
  */
 public interface TopicPositions {
     CompletableFuture<KeptPositions> read(RequestContext context, UUID topicId);
 
-    /** Completes when all are committed. */
+    /** Writes the positions, and completes when all of them are committed. */
     CompletableFuture<Void> write(
             RequestContext context, RestoredTopic topic, List<GroupPositions> groups);
 }

@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What all topic names that match a pattern have in common. Before {@code metadata.version} 7 a
- * pattern is authorized by its prefix and not by the topics that it matches, so that a client
- * cannot probe for topic names.
+ * A literal prefix that every topic name matching a pattern starts with. Before {@code
+ * metadata.version} 7 a pattern is authorized by its prefix and not by the topics that it matches,
+ * so that a client cannot probe for topic names.
  *
  * @param start every match begins with it; the matches may have more in common
  * @param single whether {@code start} is the only match

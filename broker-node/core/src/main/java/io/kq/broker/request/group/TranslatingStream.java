@@ -15,10 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * A member's stream whose assignments have no {@linkplain NegativeOffsets negative offsets}. An
- * assignment waits for one lookup of the log start offsets that it needs. A partition whose leader
- * did not answer is sent as pending, so that the member consumes the others, and the assignment is
- * repeated when the leader answers. Any thread.
+ * Wraps a gRPC member's stream, and replaces the negative committed offsets in its assignments.
+ * Kafka clients can commit such offsets, but gRPC clients accept only real ones. {@link
+ * CommittedOffset#EARLIEST} becomes the partition's log start offset, and other negative offsets
+ * are omitted.
+ *
+ * <p>An assignment is delayed for one lookup of the log start offsets. If a leader does not
+ * respond, its partitions are marked as pending, which tells the member not to consume them yet.
+ * The lookup is retried, and the assignment is sent again when it succeeds. Any thread may call it.
  */
 final class TranslatingStream implements MemberStream {
 
@@ -30,7 +34,8 @@ final class TranslatingStream implements MemberStream {
     private final EventLoop timers;
 
     /**
-     * The number of the latest assignment, the only one that may still be sent. Guarded by this.
+     * Numbers the assignments. Only the latest may be sent, so the lookups of older ones are
+     * abandoned. Guarded by this.
      */
     private long latestNumber;
 
@@ -57,13 +62,13 @@ final class TranslatingStream implements MemberStream {
         }
     }
 
-    /** One assignment. Guarded by the enclosing stream. */
+    /** The lookups for one assignment. Guarded by the enclosing stream. */
     private final class Translation {
         private final long number;
         private final GroupMember member;
         private final Set<TopicIdPartition> pending;
         private final Map<TopicIdPartition, CommittedOffset> offsets = new HashMap<>();
-        private final Set<TopicIdPartition> unknown = new HashSet<>();
+        private final Set<TopicIdPartition> unresolved = new HashSet<>();
         private boolean sent;
 
         Translation(
@@ -79,9 +84,10 @@ final class TranslatingStream implements MemberStream {
                         if (offset.offset() >= 0) {
                             offsets.put(partition, offset);
                         } else if (offset.offset() == CommittedOffset.EARLIEST) {
-                            // For clients that do not know pending offsets, 0 is the best guess.
+                            // A placeholder until the lookup succeeds. Older clients ignore the
+                            // pending flag and start from it.
                             offsets.put(partition, at(0, offset));
-                            unknown.add(partition);
+                            unresolved.add(partition);
                         }
                     });
         }
@@ -94,7 +100,7 @@ final class TranslatingStream implements MemberStream {
         void lookUp() {
             synchronized (TranslatingStream.this) {
                 if (number == latestNumber && (!sent || stream.isOpen())) {
-                    var unused = logStarts.apply(Set.copyOf(unknown)).thenAccept(this::onFound);
+                    var unused = logStarts.apply(Set.copyOf(unresolved)).thenAccept(this::onFound);
                 }
             }
         }
@@ -108,13 +114,13 @@ final class TranslatingStream implements MemberStream {
                         (partition, start) ->
                                 offsets.computeIfPresent(
                                         partition, (same, offset) -> at(start, offset)));
-                if (unknown.removeAll(starts.keySet()) || !sent) {
+                if (unresolved.removeAll(starts.keySet()) || !sent) {
                     sent = true;
                     Set<TopicIdPartition> waiting = new HashSet<>(pending);
-                    waiting.addAll(unknown);
+                    waiting.addAll(unresolved);
                     stream.assignment(member, Map.copyOf(offsets), waiting);
                 }
-                if (!unknown.isEmpty()) {
+                if (!unresolved.isEmpty()) {
                     timers.schedule(RETRY_INTERVAL, this::lookUp);
                 }
             }
