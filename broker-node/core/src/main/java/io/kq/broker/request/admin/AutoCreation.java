@@ -53,7 +53,10 @@ final class AutoCreation {
         this.propagation = propagation;
     }
 
-    /** See {@link TopicCatalog#createMissing}. */
+    /**
+     * Creates the topics with the cluster's defaults, if {@code auto.create.topics.enable} is true.
+     * Completes with the errors by topic.
+     */
     CompletableFuture<Map<String, RejectedException>> create(
             RequestContext context, List<String> missing) {
         if (missing.isEmpty() || !settings.now().get(TopicKeys.AUTO_CREATE_TOPICS)) {
@@ -66,7 +69,10 @@ final class AutoCreation {
         return new CreateTopic(name, 0, 0, List.of(), Map.of(), false, true);
     }
 
-    /** See {@link TopicCatalog#createInternal}. */
+    /**
+     * Creates the topics with the caller's permissions, regardless of that setting. Invalid and
+     * reserved names are skipped. Completes with the errors by topic.
+     */
     CompletableFuture<Map<String, RejectedException>> createAll(
             RequestContext context, List<CreateTopic> topics) {
         Map<String, CompletableFuture<Optional<RejectedException>>> awaited = new HashMap<>();

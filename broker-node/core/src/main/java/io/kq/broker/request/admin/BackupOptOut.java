@@ -19,9 +19,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Guards config changes that turn the backup off. That deletes the backup's objects, so the
- * partition leaders must first confirm that they have the records. A forwarded change is checked
- * again, with the controller's image. Any thread may call it, and it never blocks.
+ * Checks config changes that set {@code remote.backup.enable} to false. Such a change deletes the
+ * backup from the object store, so each partition's leader must first confirm that its own log
+ * reaches the end of the backup. A forwarded change is checked again, with the controller's image.
+ * Any thread may call it, and it never blocks.
  *
  * @param ends looks up the partitions' high watermarks
  */

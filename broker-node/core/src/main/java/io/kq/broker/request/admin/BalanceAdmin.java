@@ -82,7 +82,9 @@ public final class BalanceAdmin {
                 .replaceAll(name -> visible.test(name.group(1)) ? name.group() : "a partition");
     }
 
-    /** Applies a command, and returns what {@link BalanceOperation.Control} replies. */
+    /**
+     * Submits a command to the balancer, and returns the reply of {@link BalanceOperation.Control}.
+     */
     public CompletableFuture<Applied<Integer>> alter(
             RequestContext context, UUID requestId, BalanceCommand command) {
         context.require(Operation.ALTER_CLUSTER);

@@ -33,7 +33,10 @@ public final class ClusterAdmin {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterAdmin.class);
 
-    /** An election takes less than this while a majority of the voters is up. */
+    /**
+     * How long to wait for a quorum leader. An election takes less while a majority of the voters
+     * is up.
+     */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration IDENTIFY_TIMEOUT = Duration.ofSeconds(2);
@@ -48,7 +51,10 @@ public final class ClusterAdmin {
         this.brokers = brokers;
     }
 
-    /** The quorum as its leader sees it. Fails if no leader is found in the time of an election. */
+    /**
+     * Returns the quorum as its leader sees it. Fails if no leader is found within {@link
+     * #ELECTION_TIMEOUT}.
+     */
     public CompletableFuture<QuorumDescription> describeQuorum(RequestContext context) {
         context.require(Operation.DESCRIBE_CLUSTER);
         return changes.call(

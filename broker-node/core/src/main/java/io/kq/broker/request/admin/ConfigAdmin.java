@@ -269,8 +269,8 @@ public final class ConfigAdmin {
             String topic,
             List<ConfigEdit> edits,
             boolean validateOnly) {
-        // A list edit reads the controller's value: a stale one could restore
-        // cleanup.policy=delete.
+        // APPEND and SUBTRACT start from the controller's current value. This node's value may be
+        // stale, and could bring back cleanup.policy=delete.
         CompletableFuture<List<ConfigEntry>> current =
                 edits.stream().anyMatch(ConfigEdit::isRelative)
                         ? catalog.fromController(context, topic, MetadataChanges.TIMEOUT)
@@ -351,7 +351,8 @@ public final class ConfigAdmin {
     }
 
     /**
-     * The current value of the only list setting: the dynamic one, or else this node's static one.
+     * Returns the current value of the default cleanup policy, the only broker setting that is a
+     * list. That is its dynamic value, or else this node's static one.
      */
     private String brokerList(String name, int brokerId) {
         ConfigKey<?> key = TopicDefaultKeys.of(TopicConfig.CLEANUP_POLICY).orElseThrow();
@@ -365,7 +366,10 @@ public final class ConfigAdmin {
         return stored.of(brokerId).getOrDefault(name, ofAll);
     }
 
-    /** Checks a changed default compaction lag against the other one, as this node has it. */
+    /**
+     * Checks that the default minimum compaction lag does not exceed the maximum after the change.
+     * A lag that is not changed has this node's value.
+     */
     private void requireOrderedDefaultLags(Map<String, Optional<String>> changes) {
         Map<TopicConfig, String> after = TopicDefaultKeys.values(settings.now());
         Map<TopicConfig, String> started = TopicDefaultKeys.values(settings.started());

@@ -57,8 +57,8 @@ final class ConfigResolver {
             List<Synonym> synonyms = new ArrayList<>(inherited.synonyms());
             String override = overrides.get(config.key());
             if (override != null) {
-                // The brokers maintain the retention holders. Report them as a default, or tools
-                // that reconcile a topic's overrides would delete them.
+                // Brokers write this config themselves. Report it as a default, or tools that
+                // reconcile a topic's overrides would try to delete it.
                 Source source =
                         config == TopicConfig.SHARE_RETENTION_HOLDERS
                                 ? Source.DEFAULT
@@ -113,7 +113,8 @@ final class ConfigResolver {
     }
 
     /**
-     * A node setting's range can be wider than its topic config's. Such a value stays as written.
+     * Formats a node setting as the value of its topic config. A setting can allow a wider range
+     * than the config, and a value outside the config's range is returned unchanged.
      */
     private static String asTopicValue(TopicConfig config, String text) {
         try {

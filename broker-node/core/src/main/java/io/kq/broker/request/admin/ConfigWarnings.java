@@ -14,7 +14,7 @@ final class ConfigWarnings {
 
     private ConfigWarnings() {}
 
-    /** For settings that are set on one broker only. */
+    /** Returns the warnings for settings that are set on one broker only. */
     static List<String> ofOneBroker(Set<String> names) {
         return Arrays.stream(TopicConfig.values())
                 .flatMap(config -> TopicDefaultKeys.of(config).stream())
@@ -31,7 +31,7 @@ final class ConfigWarnings {
     }
 
     /**
-     * For configs that are set on a topic.
+     * Returns the warnings for configs that are set on a topic.
      *
      * @param replicationFactor 0 if it is not known
      */

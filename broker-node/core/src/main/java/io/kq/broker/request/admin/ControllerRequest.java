@@ -16,8 +16,9 @@ import java.util.UUID;
  * A client's request that a node can forward to the active controller. The request id makes a retry
  * return the result of the first attempt.
  *
- * <p>A new metadata operation uses {@link Submit}. The topic changes have their own records because
- * their released responses carry no metadata version, or more than the operation's reply.
+ * <p>A new metadata operation uses {@link Submit}. Topic changes have their own types for
+ * compatibility: in earlier releases, their responses lack the metadata version or contain more
+ * than the operation's reply.
  *
  * @param <R> the result
  */

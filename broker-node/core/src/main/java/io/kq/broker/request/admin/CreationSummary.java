@@ -8,7 +8,7 @@ import java.util.UUID;
  * a version that does not report them.
  *
  * @param topicId all zero if the topic was only validated
- * @param created false: it existed, or was only validated
+ * @param created false if the topic existed already, or was only validated
  */
 public record CreationSummary(
         UUID topicId,

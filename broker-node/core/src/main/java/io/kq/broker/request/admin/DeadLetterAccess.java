@@ -48,8 +48,10 @@ public final class DeadLetterAccess {
     /**
      * Authorizes the change of a group's configs to {@code configs}.
      *
-     * @return the config change that records the caller as {@link DeadLetterAuthor}, which covers
-     *     the topics that the group gains later
+     * @param edited the names of the configs that the request changes
+     * @return an additional config change, possibly empty, that records the caller as the {@link
+     *     DeadLetterAuthor}. That client's permissions apply to topics that the group subscribes to
+     *     later.
      */
     CompletableFuture<Map<String, Optional<String>>> authorize(
             RequestContext context,
@@ -108,7 +110,10 @@ public final class DeadLetterAccess {
                 .allMatch(topic -> context.allows(Operation.FETCH, Resource.topic(topic)));
     }
 
-    /** Names no topic, because the caller may not be allowed to describe it. */
+    /**
+     * The error for a caller that may not read the group's topics. It names no topic, because the
+     * caller may not be allowed to describe it.
+     */
     private static RejectedException denied(String groupId) {
         return new RejectedException(
                         ErrorCode.PERMISSION_DENIED,

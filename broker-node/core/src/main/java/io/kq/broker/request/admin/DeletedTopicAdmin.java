@@ -40,7 +40,7 @@ public final class DeletedTopicAdmin {
         this.deletionEnabled = deletionEnabled;
     }
 
-    /** Connects the coordinators, which start later. */
+    /** Sets the access to the groups' offsets. The coordinators are created after this object. */
     public void usePositions(TopicPositions positions) {
         kept.use(positions);
     }

@@ -18,7 +18,7 @@ public final class ImageWaits implements AutoCloseable {
     private final EventLoop timers;
     private final AutoCloseable subscription;
 
-    /** Guarded by itself. */
+    /** The waits in progress. Guarded by its own monitor. */
     private final List<Wait> waits = new ArrayList<>();
 
     /** The index of the last image that the subscription has delivered. */

@@ -31,9 +31,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out the commands that give up a topic's jobs. Each records the partitions' high
- * watermarks before it responds, so it gives up no job that is sent later. If that fails, the jobs
- * stay. Any thread; never blocks.
+ * Releases the hold on a topic's jobs, so that retention and compaction may delete them. A job is a
+ * record that a share group with delivery delays has not finished, or a scheduled record that no
+ * group reads yet. Operators release jobs by deleting a group or its offsets, or through the topic
+ * config {@code share.retention.holders}.
+ *
+ * <p>A release stores the partitions' high watermarks before it responds, so it does not cover jobs
+ * that are produced later. If that fails, the jobs stay held. Any thread may call it, and it never
+ * blocks.
  */
 public final class JobRelease implements GroupAdmin.Holds {
 
@@ -61,19 +66,25 @@ public final class JobRelease implements GroupAdmin.Holds {
         this.ends = ends;
     }
 
-    /** Sets the function that makes the topics of a share group with delays name it. */
+    /**
+     * Sets the function that adds a share group with delays to the holders config of its topics.
+     */
     public void useRecorder(Function<String, CompletableFuture<Void>> holdRecorder) {
         recorder = holdRecorder;
     }
 
-    /** Call it before a group's delay changes. Afterwards, nothing else shows that it has jobs. */
+    /**
+     * Adds the group to the holders config of its topics. Call it before the group's delay changes,
+     * because once the delay is removed nothing else shows that the group has jobs.
+     */
     CompletableFuture<Void> record(String groupId) {
         return recorder.apply(groupId);
     }
 
     /**
-     * Translates a client's changes of a topic's configs. Only {@link JobHolders#RELEASED} changes
-     * its holders, because tools write back values that they described earlier or elsewhere.
+     * Rewrites a client's changes of a topic's configs. For the holders config, the value {@link
+     * JobHolders#RELEASED} becomes a release at the current high watermarks. Any other value is
+     * ignored, because tools write back values that they have read earlier or from another topic.
      */
     CompletableFuture<Map<String, Optional<String>>> translate(
             RequestContext context, String topic, Map<String, Optional<String>> requested) {
@@ -128,7 +139,10 @@ public final class JobRelease implements GroupAdmin.Holds {
                                                                 .thenApply(done -> result)));
     }
 
-    /** A standby follows the record of its source. */
+    /**
+     * Returns the writable topics that list the group as a holder. Read-only mirrored topics are
+     * skipped, because they take their holders from the source cluster.
+     */
     private List<TopicImage> heldBy(String groupId, Predicate<String> topics) {
         return metadata.image().topics().values().stream()
                 .filter(topic -> !topic.isReadOnly() && topics.test(topic.name()))
@@ -169,7 +183,10 @@ public final class JobRelease implements GroupAdmin.Holds {
         return JobHolders.parse(HoldPolicy.storedText(topic));
     }
 
-    /** The value that gives up the topic's present jobs; empty if it has never had one. */
+    /**
+     * Returns the holders config that releases the topic's current jobs, or empty if the topic has
+     * no holders config.
+     */
     private CompletableFuture<Optional<String>> released(
             TopicImage topic, Predicate<String> remainingGroups) {
         JobHolders before = holders(topic).orElse(null);
@@ -182,7 +199,7 @@ public final class JobRelease implements GroupAdmin.Holds {
                         .mapToObj(index -> new TopicIdPartition(topic.id(), index))
                         .toList();
         String origin = HoldPolicy.origin(topic, image);
-        // A copy stops waiting for the groups of its original.
+        // A restored or mirrored topic drops the groups that were recorded for its original.
         List<String> groups =
                 origin.equals(before.origin())
                         ? before.groups().stream().filter(remainingGroups).toList()

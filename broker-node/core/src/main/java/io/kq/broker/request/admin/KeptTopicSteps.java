@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes and restores topics that remain in the object store after their deletion. A deletion
- * saves the groups' positions in the topic, and a restore writes them back. Both run at the active
- * controller, so the positions never travel in a client's request. Any thread may call it, and it
- * never blocks.
+ * saves the groups' positions in the topic (committed offsets, and share groups' progress), and a
+ * restore writes them back. Both run at the active controller, so the positions are never part of a
+ * client's request. Any thread may call it, and it never blocks.
  */
 final class KeptTopicSteps {
     private static final Logger LOG = LoggerFactory.getLogger(KeptTopicSteps.class);
@@ -44,7 +44,9 @@ final class KeptTopicSteps {
     private final Supplier<UUID> newIds;
     private final CompletableFuture<TopicPositions> positions = new CompletableFuture<>();
 
-    /** {@code keepDeleted} is {@code remote.deleted.topic.retention}. */
+    /**
+     * @param keepDeleted the setting {@code remote.deleted.topic.retention}
+     */
     KeptTopicSteps(LeaderOffsets ends, Optional<Duration> keepDeleted, Supplier<UUID> newIds) {
         this.ends = ends;
         this.keepDeleted = keepDeleted;
@@ -109,8 +111,8 @@ final class KeptTopicSteps {
                 .thenCompose(
                         keptId -> {
                             KeptTopics all = voter.image().tiers().kept();
-                            // If this request has already succeeded, both operations repeat its
-                            // reply.
+                            // If this is a retry of a request that succeeded, both metadata
+                            // operations return that request's reply.
                             KeptTopic kept = all.topics().get(keptId);
                             UUID newId = newIds.get();
                             CompletableFuture<Void> written =

@@ -44,7 +44,10 @@ public final class MetadataChanges {
         this.random = random;
     }
 
-    /** An id for a request that has none, so that this node's own retries are deduplicated. */
+    /**
+     * Generates an id for a request that has none, so that this node's own retries are
+     * deduplicated.
+     */
     public UUID newRequestId() {
         return random.nextUuid();
     }

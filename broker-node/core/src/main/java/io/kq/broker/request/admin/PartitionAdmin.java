@@ -101,7 +101,10 @@ public final class PartitionAdmin {
                 Outcome::auditResults);
     }
 
-    /** Creates the replacer of controller-only nodes for one request of a Kafka client. */
+    /**
+     * Returns the object that replaces controller-only nodes with brokers in the replica
+     * assignments of one Kafka request.
+     */
     public ReplicaStandIns standIns() {
         return new ReplicaStandIns(metadata.image());
     }

@@ -32,7 +32,10 @@ public final class QuorumDescriber {
         this.peers = peers.stream().sorted(Comparator.comparingInt(Peer::nodeId)).toList();
     }
 
-    /** The quorum at this moment. A node that is not a voter knows no lag. */
+    /**
+     * Returns the current state of the quorum. If this node is not a voter, the voters' lag is
+     * unknown.
+     */
     public QuorumDescription describe() {
         return quorum.get().map(this::describe).orElseGet(this::fromMetadata);
     }

@@ -11,15 +11,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Replaces controller-only nodes in the replica assignments of one request with brokers, called
- * stand-ins. Kafka clients cannot tell those nodes from brokers (ADR 79), so tools pick them as
- * replicas. Not thread-safe.
+ * Replaces controller-only nodes in the replica assignments of one request with brokers. A broker
+ * that is chosen this way is called a stand-in. Kafka clients cannot tell those nodes from brokers
+ * (ADR 79), so tools pick them as replicas. Not thread-safe.
  */
 public final class ReplicaStandIns {
 
     private final MetadataImage image;
 
-    /** Replicas that this request has given to each stand-in. */
+    /** How many replicas this request has assigned to each stand-in, by broker id. */
     private final Map<Integer, Integer> added = new HashMap<>();
 
     public ReplicaStandIns(MetadataImage image) {

@@ -15,11 +15,11 @@ import java.util.Optional;
 
 /**
  * Authorizes restoring a topic's records under a name, by an undelete or from a restore point. ACLs
- * apply to names, so today's permissions on a name do not prove a right to earlier topics of that
- * name.
+ * apply to names, so a caller's current permissions on a name do not prove that it may read an
+ * earlier topic of that name.
  *
- * @param restricted whether a restore needs Alter on the cluster. If empty, it does in clusters
- *     that were created with that default.
+ * @param restricted whether a restore also needs Alter on the cluster. If empty, the default from
+ *     the time of the cluster's creation applies.
  * @param opensUnlistedTopics whether everyone may read a topic that no ACL applies to
  */
 record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) {
@@ -40,7 +40,8 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
         context.require(Operation.RESTORE_TOPICS, Resource.topic(newName));
         context.require(Operation.DELETE_TOPICS, Resource.topic(name));
         if (!name.equals(newName)) {
-            // The records come under the ACLs of the new name.
+            // The ACLs of the new name will apply to the records, so the caller must already be
+            // allowed to read them.
             context.require(Operation.FETCH, Resource.topic(name));
         }
         boolean byDefault =
@@ -48,7 +49,8 @@ record RestoreAccess(Optional<Boolean> restricted, boolean opensUnlistedTopics) 
                         .changedDefaultIn(image.cluster())
                         .orElse(false);
         if (restricted.orElse(byDefault)) {
-            // A caller who may change ACLs already controls who reads what.
+            // This needs Alter on the cluster. Such a caller may change ACLs, so a restore gives it
+            // no new access.
             context.require(Operation.RESTORE_TOPICS, Resource.CLUSTER);
         }
         if (opensUnlistedTopics && hasAcl(name, image) && !hasAcl(newName, image)) {

@@ -53,7 +53,10 @@ public final class TopicCreator {
     /** One topic to create, with the id that deduplicates retries. */
     public record Request(UUID id, CreateTopic operation) {
 
-        /** Tools copy another topic's configs, but the new topic has none of its jobs. */
+        /**
+         * Drops {@code share.retention.holders}. Tools copy it with another topic's configs, but it
+         * describes the unfinished share group records of that other topic.
+         */
         public Request {
             Map<String, String> configs = new LinkedHashMap<>(operation.configs());
             configs.remove(TopicConfig.SHARE_RETENTION_HOLDERS.key());
@@ -100,8 +103,8 @@ public final class TopicCreator {
     }
 
     /**
-     * Checks the compaction lags, unless the topic exists: the controller's response then does not
-     * depend on the configs.
+     * Checks that the minimum compaction lag does not exceed the maximum. The check is skipped if
+     * the topic exists, because the controller then ignores the configs.
      */
     private Optional<RejectedException> lagProblem(Request request) {
         CreateTopic operation = request.operation();

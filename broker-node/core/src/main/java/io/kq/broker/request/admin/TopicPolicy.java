@@ -19,15 +19,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of {@code topic.policy.*}, for one request. They bind only clients: what a node creates
- * by itself, such as a dead-letter topic, holds records that have no other place. A request that is
- * invalid anyway passes, so that the controller names its fault. Pure.
+ * Checks one request against the {@code topic.policy.*} settings. It has no side effects.
+ *
+ * <p>The policy applies only to clients. Topics that a node creates itself, such as a dead-letter
+ * topic, are exempt, because their records could not be stored anywhere else. A request that is
+ * invalid for another reason passes, so that the controller reports the real error.
  */
 record TopicPolicy(RequestContext context, Settings settings, MetadataImage image) {
 
     /**
-     * The request with this node's defaults in place of those that a rule depends on. The
-     * controller's own defaults may differ, and were not checked.
+     * Fills in this node's default partition count and replication factor where the policy limits
+     * them. Otherwise the controller would apply its own defaults, which may differ and were not
+     * checked.
      */
     CreateTopic withCheckedDefaults(CreateTopic topic) {
         if (!topic.assignments().isEmpty() || InternalTopics.isNamed(topic.name())) {
@@ -51,7 +54,10 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
                 topic.ifNotExists());
     }
 
-    /** An existing topic passes: applications create their topics at every start. */
+    /**
+     * Returns the violation of a topic creation, if any. An existing topic passes, because
+     * applications try to create their topics at every start.
+     */
     Optional<RejectedException> violation(CreateTopic request) {
         String name = request.name();
         if (image.topic(name).isPresent() || TopicName.problem(name).isPresent()) {
@@ -89,7 +95,11 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
                                         "Topic '" + topic.name() + "'", request.partitionCount()));
     }
 
-    /** A partition below the minimum can still move or gain replicas, and a move be cancelled. */
+    /**
+     * Returns the violation of a reassignment, if any. Only one that lowers the replica count is
+     * checked, so a partition below the minimum can still be moved or gain replicas, and a move can
+     * be cancelled.
+     */
     Optional<RejectedException> violation(Reassignment request) {
         TopicPartition id = request.partition();
         int replicas = request.target().map(List::size).orElse(0);
