@@ -17,13 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks all {@link Holder}s before retention or compaction removes a record, and remembers who kept
- * what. Local retention, the tier and the cleaner only carry out its {@link CleanupPlan}s. Any
- * thread.
+ * Decides how far retention and compaction may remove records. It asks every {@link Holder}, a
+ * component such as a share group or a mirror that may still need records, and returns a {@link
+ * CleanupPlan}. Local retention, tiered storage and the log cleaner only carry out those plans. It
+ * also remembers which holds kept records, for status reports. Any thread may call it.
  */
 public final class LogHolds {
 
-    /** Of a replica that is not leading, and so plans no retention. */
+    /**
+     * An instance without holders, for a replica that is not the leader and so plans no retention.
+     */
     static final LogHolds NONE = new LogHolds();
 
     private final List<Holder> holders = new CopyOnWriteArrayList<>();
@@ -34,12 +37,15 @@ public final class LogHolds {
         holders.addAll(List.of(builtIn));
     }
 
-    /** Call it before the node registers, because until then nothing is removed. */
+    /**
+     * Adds a holder. Call it before the node registers with the controller, because cleanup can
+     * start from then on.
+     */
     public void add(Holder holder) {
         holders.add(holder);
     }
 
-    /** {@link Holder#isPrepared} */
+    /** Whether every holder allows the batch to be appended without {@link #prepare}. */
     public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
         for (Holder holder : holders) {
             if (!holder.isPrepared(leader, batch)) {
@@ -49,7 +55,7 @@ public final class LogHolds {
         return true;
     }
 
-    /** {@link Holder#prepare} */
+    /** Completes when every holder has stored what it needs in order to hold new records. */
     public CompletableFuture<Void> prepare(PartitionLeader leader) {
         return CompletableFuture.allOf(
                 holders.stream()
@@ -57,7 +63,12 @@ public final class LogHolds {
                         .toArray(CompletableFuture[]::new));
     }
 
-    /** {@link Holder#admit} */
+    /**
+     * Lets every holder check a producer's batch.
+     *
+     * @throws RejectedException LIMIT_EXCEEDED if held records keep the partition above its size
+     *     limit
+     */
     public void admit(PartitionLeader leader, BatchBytes batch) {
         for (Holder holder : holders) {
             holder.admit(leader, batch);
@@ -65,7 +76,8 @@ public final class LogHolds {
     }
 
     /**
-     * How far a leader may move the log start. Blocks for the searches, but not for other nodes.
+     * Plans how far a leader's retention may advance the log start offset. It blocks while it
+     * searches the log, but does not wait for other nodes.
      */
     public <E extends Exception> CompletableFuture<CleanupPlan> planRetention(
             PartitionLeader leader, RetentionPolicy policy, Holder.Search<E> search) throws E {
@@ -76,7 +88,8 @@ public final class LogHolds {
 
         CompletableFuture<List<Hold>> all = completedFuture(List.of());
         for (Holder holder : holders) {
-            // A queue must not turn jobs into dead letters that an earlier holder keeps anyway.
+            // Apply the earlier holds first, so that a share group does not dead-letter records
+            // that another holder keeps anyway.
             long expiredEnd = new CleanupPlan(start, policyEnd, all.getNow(List.of())).end();
             all =
                     all.thenCombine(
@@ -93,9 +106,9 @@ public final class LogHolds {
     }
 
     /**
-     * How far a replica may be compacted. May block on the disk.
+     * Plans how far a replica may be compacted. May block on the disk.
      *
-     * @param leader null if the replica follows
+     * @param leader null if the replica is a follower
      */
     CleanupPlan planCompaction(
             PartitionLog log, long committedEnd, @Nullable PartitionLeader leader) {
@@ -119,7 +132,7 @@ public final class LogHolds {
         return plan;
     }
 
-    /** The active segment is not compacted anyway. */
+    /** Returns all segments but the active one, which is never compacted. */
     private static List<SegmentFacts> sealedSegments(PartitionLog log) {
         try {
             List<SegmentFacts> segments = log.tiering().segments();
@@ -137,7 +150,8 @@ public final class LogHolds {
         List<HoldStatus> found = new ArrayList<>();
         for (Hold hold : plan.holds()) {
             long bytes = plan.bytesKeptBy(hold, segments);
-            // The expired records of a tiered topic may all be in the object store.
+            // For retention, do not go by the local bytes: the expired records of a tiered topic
+            // may all be in the object store.
             boolean keeps =
                     compaction ? bytes > 0 || hold.keepsTombstones() : plan.keepsRecords(hold);
             if (keeps && hold.kind() != Hold.Kind.UNCHECKED) {

@@ -6,20 +6,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a follower's log is no newer than its metadata. It replicates also while it cannot reach
- * the controller, so it can have jobs whose hold it has yet to learn of. It serves one leader
- * epoch. Any thread; never blocks.
+ * Tracks the offset up to which a follower's metadata is known to be as new as its log.
+ *
+ * <p>A hold stops retention and compaction from deleting records that a share group has not
+ * finished, and it is stored in the metadata. A follower keeps replicating while it cannot reach
+ * the controller, so it can have records whose hold it does not know yet. Those are at or after
+ * this offset. An instance serves one leader epoch. Any thread may call it, and it never blocks.
  */
 final class CheckedEnd {
 
     private static final long FAILED = -1;
 
-    /** A high watermark, and the index of the controller's metadata after it was reached. */
+    /**
+     * A high watermark, and the index of the controller's metadata, requested after the log had
+     * reached that high watermark.
+     */
     private record Check(long offset, CompletableFuture<Long> index) {}
 
     private final Supplier<CompletableFuture<Long>> controllerIndex;
 
-    // Guarded by this.
+    // The high watermark of the last successful check. Guarded by this.
     private long end;
     private @Nullable Check pending;
 
@@ -27,7 +33,13 @@ final class CheckedEnd {
         this.controllerIndex = controllerIndex;
     }
 
-    /** Metadata from {@code localIndex} on has every hold on the records before the result. */
+    /**
+     * Starts a check if the high watermark has advanced, and returns the offset that is checked so
+     * far. The metadata at {@code localIndex} or later has every hold on the records before that
+     * offset.
+     *
+     * @param localIndex the index of this node's metadata image
+     */
     synchronized long advance(long highWatermark, long localIndex) {
         finish(localIndex);
         if (pending == null && highWatermark > end) {

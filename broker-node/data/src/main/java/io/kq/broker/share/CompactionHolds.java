@@ -20,9 +20,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Stops the compaction of one replica at its first unfinished job. Each replica compacts by itself,
- * so followers ask the leader. The cleaner does not wait: each of its rounds acts on what the one
- * before has asked. It serves one leader epoch. Any thread.
+ * Stops the compaction of one replica at its first unfinished job: a record that a share group with
+ * delivery delays still needs, or a scheduled record that no group reads yet ("unclaimed").
+ *
+ * <p>Each replica compacts on its own, so followers ask the leader for the groups' start offsets.
+ * The log cleaner does not wait for that lookup: each round uses the latest result and starts the
+ * next lookup. An instance serves one leader epoch. Any thread may call it.
  */
 final class CompactionHolds {
 
@@ -35,7 +38,7 @@ final class CompactionHolds {
     /** The high watermark at the start of the latest lookup. */
     private volatile long committedEnd;
 
-    // Guarded by this.
+    // The result of the last completed lookup. Guarded by this.
     private List<Hold> known = List.of(unchecked(0));
     private CompletableFuture<List<Hold>> lookup = completedFuture(known);
 
@@ -58,12 +61,18 @@ final class CompactionHolds {
                         host.environment());
     }
 
-    /** A record that is newer than the lookup may be a job that it has missed. */
+    /**
+     * Returns the hold on the records that are newer than a lookup, which may be jobs that it
+     * missed.
+     */
     private static Hold unchecked(long committedEnd) {
         return new Hold(Hold.Kind.UNCHECKED, "", committedEnd);
     }
 
-    /** May block on the disk. */
+    /**
+     * Returns the holds from the latest completed lookup, and starts another if none is running.
+     * May block on the disk.
+     */
     synchronized List<Hold> holds(TopicImage topic, HoldPolicy policy, long highWatermark) {
         if (lookup.isDone()) {
             List<Hold> before = lookup.join();
@@ -142,7 +151,10 @@ final class CompactionHolds {
                 .thenApply(offset -> offset >= 0 ? offset : beforeFirstFetch);
     }
 
-    /** The end of the first segments that are older than the longest hold. */
+    /**
+     * Returns the end offset of the leading segments that are older than {@code holdMillis}, or 0
+     * if there are none.
+     */
     private long olderEnd(long holdMillis) {
         try {
             List<SegmentFacts> segments = log.tiering().segments();

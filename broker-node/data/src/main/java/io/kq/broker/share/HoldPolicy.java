@@ -15,24 +15,32 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 
 /**
- * How one topic holds jobs, according to its configs and its cluster. Pure.
+ * The rules by which one topic keeps jobs beyond retention and compaction, derived from its configs
+ * and its cluster. A job is a record that a share group with delivery delays has not finished, or a
+ * scheduled record that no group reads yet ("unclaimed"). Pure.
  *
  * @param millis how much longer than its retention a job is kept, or {@link QueueHolds#OFF}
- * @param strict whether a job stays beyond that and beyond the size limit, unless a dead letter has
- *     saved it
- * @param stored who holds the topic's jobs
- * @param inherited whether {@code stored} was recorded for the original of this restored or
- *     mirrored topic
+ * @param strict whether a job is kept even beyond {@code millis} and the topic's size limit, until
+ *     it is copied to a dead-letter topic
+ * @param stored the topic's {@code share.retention.holders} config, if it has one
+ * @param inherited whether this topic is a restored or mirrored copy, and {@code stored} was
+ *     recorded for the original
  */
 public record HoldPolicy(
         long millis, boolean strict, Optional<JobHolders> stored, boolean inherited) {
 
     static final HoldPolicy OFF = new HoldPolicy(QueueHolds.OFF, false, Optional.empty(), false);
 
-    /** The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that defers to the node. */
+    /**
+     * The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that means "use the node's setting".
+     */
     public static final long AS_NODE = -2;
 
-    /** {@code setting}: the value of {@link QueueHolds#SETTING}. */
+    /**
+     * Returns the topic's policy.
+     *
+     * @param setting the value of {@link QueueHolds#SETTING}
+     */
     public static HoldPolicy of(TopicImage topic, MetadataImage image, long setting) {
         if (topic.internal()) {
             return OFF;
@@ -58,7 +66,10 @@ public record HoldPolicy(
         return topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), "");
     }
 
-    /** A restored cluster keeps the ids of its topics, but has its own creation time. */
+    /**
+     * Identifies this topic in this cluster, to tell it from its copies. The topic id is not
+     * enough, because a restored cluster keeps the ids. Its creation time differs.
+     */
     public static String origin(TopicImage topic, MetadataImage image) {
         return topic.id() + "@" + image.cluster().createdAtMillis();
     }
@@ -68,16 +79,20 @@ public record HoldPolicy(
         return stored.map(JobHolders::groups).orElse(List.of());
     }
 
-    /** {@link JobHolders#skippedEnd} */
+    /**
+     * The offset before which a group has skipped the partition's jobs without taking them over, or
+     * 0.
+     */
     long skippedEnd(int partition) {
         return stored.map(one -> one.skippedEnd(partition)).orElse(0L);
     }
 
     /**
-     * The offset before which an operator has given up a partition's unclaimed jobs. A writable
-     * copy ignores its original's, because it may have ended earlier and reused those offsets.
+     * Returns the offset before which an operator has released a partition's unclaimed jobs. A
+     * writable copy ignores the release that was recorded for its original, because the copy may
+     * have ended earlier and reused those offsets for new jobs.
      *
-     * @param endOfEpoch where a leader epoch ends in the log; may block
+     * @param endOfEpoch returns the end offset of a leader epoch in the log; may block
      */
     long releasedEnd(TopicImage topic, int partition, IntToLongFunction endOfEpoch) {
         JobHolders.Release release = stored.map(one -> one.released().get(partition)).orElse(null);
@@ -90,7 +105,10 @@ public record HoldPolicy(
         return Math.min(release.offset(), endOfEpoch.applyAsLong(release.leaderEpoch()));
     }
 
-    /** The same in a leader's log, and at least its start offset. May block. */
+    /**
+     * Returns the end of the released jobs in a leader's log, but at least the log start offset.
+     * May block.
+     */
     long releasedEnd(TopicImage topic, PartitionLeader leader) {
         return Math.max(
                 leader.reads().logStartOffset(),
@@ -101,9 +119,9 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether unclaimed jobs stay until a group or an operator takes them over, and not only for
-     * {@link UnclaimedJobs#WORKER_WAIT}. A standby cannot be released by itself, so it does not
-     * keep the jobs of groups that its mirror leaves out.
+     * Whether unclaimed jobs are kept until a group takes them over or an operator releases them,
+     * and not only for {@link UnclaimedJobs#WORKER_WAIT}. Jobs cannot be released on a read-only
+     * mirrored topic, so it does not keep those of groups that its mirror does not copy.
      */
     boolean keepsUnclaimed(TopicImage topic, MetadataImage image) {
         return strict
@@ -127,8 +145,9 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether a copy still waits for the groups of its original. Any record may be their job,
-     * because a group's own delay needs no header.
+     * Whether a restored or mirrored topic still waits for the groups of its original to appear.
+     * Until then any record may be their job, because a group's own delay applies to records
+     * without a delivery-time header.
      */
     boolean awaitsGroups(TopicImage topic, MetadataImage image, long nowMillis) {
         long copiedMillis =

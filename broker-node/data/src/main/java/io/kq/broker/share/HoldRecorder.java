@@ -26,8 +26,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Keeps each topic's {@link JobHolders} up to date. Every node does, and all reach the same value,
- * so a failed or overtaken write is corrected by the next round. Any thread; never blocks.
+ * Maintains the topic config {@code share.retention.holders} ({@link JobHolders}). It records that
+ * a topic has jobs, which are records awaiting delayed delivery, and which share groups hold them
+ * against retention. Every node writes it, and all compute the same value, so the next round
+ * corrects a write that failed or was overwritten. Any thread may call it, and it never blocks.
  */
 final class HoldRecorder {
 
@@ -37,7 +39,10 @@ final class HoldRecorder {
     private final LongSupplier setting;
     private final Clock clock;
 
-    /** The topics in which this node has seen a scheduled job, until they record that. */
+    /**
+     * The topics in which this node has seen a scheduled job, until their holders config shows
+     * that.
+     */
     private final Set<UUID> unrecorded = ConcurrentHashMap.newKeySet();
 
     HoldRecorder(
@@ -64,7 +69,10 @@ final class HoldRecorder {
         }
     }
 
-    /** Completes when this node's metadata, on which its cleanup relies, shows the topic's jobs. */
+    /**
+     * Records that the topic has jobs. Completes when this node's own metadata shows it, because
+     * its retention and compaction rely on that.
+     */
     CompletableFuture<Void> recordJob(UUID topicId) {
         return groups.find()
                 .thenCompose(lookup -> store(topicId, lookup, true))
@@ -95,7 +103,9 @@ final class HoldRecorder {
         inBackground(groups.find().thenCompose(this::store));
     }
 
-    /** Records at once what a check of a topic's expired records has found. */
+    /**
+     * Updates one topic's holders in the background, from a lookup that a retention check has made.
+     */
     void update(UUID topicId, Lookup lookup) {
         inBackground(
                 completedFuture(topicId)
@@ -106,7 +116,10 @@ final class HoldRecorder {
         var unused = write.exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
     }
 
-    /** Completes when the topics of a group with delays name it. */
+    /**
+     * Completes when the group is in the holders config of its topics. Does nothing if the group
+     * sets no delay.
+     */
     CompletableFuture<Void> record(String groupId) {
         if (!isSupported(metadata.get()) || !groups.delaying().contains(groupId)) {
             return completedFuture(null);
@@ -149,7 +162,8 @@ final class HoldRecorder {
 
     private CompletableFuture<Void> store(UUID topicId, Lookup lookup, boolean scheduled) {
         TopicImage topic = lookup.image().topic(topicId).orElse(null);
-        // A value that was stored during the lookup may rest on newer responses.
+        // Do not overwrite a value that was stored during the lookup: it may be based on newer
+        // responses from the coordinators.
         Optional<String> latest = metadata.get().topic(topicId).map(HoldPolicy::storedText);
         if (topic == null
                 || !isSupported(lookup.image())
@@ -166,14 +180,15 @@ final class HoldRecorder {
     }
 
     /**
-     * The changes of a topic's configs that are due. Pure.
+     * Returns the config changes that bring the topic's holders up to date, which may be none.
+     * Pure.
      *
-     * @param scheduled whether a scheduled job was seen that the topic does not record
+     * @param scheduled whether a scheduled job was seen that the holders config does not show yet
      */
     static Map<String, Optional<String>> changes(
             TopicImage topic, Lookup lookup, boolean scheduled, long setting, long nowMillis) {
         HoldPolicy policy = HoldPolicy.of(topic, lookup.image(), setting);
-        // A standby follows the record of its source.
+        // A read-only mirrored topic takes its holders from the source cluster.
         if (policy.millis() == QueueHolds.OFF || topic.isReadOnly()) {
             return Map.of();
         }
@@ -189,8 +204,8 @@ final class HoldRecorder {
         if (holders.isEmpty() && !scheduled && policy.stored().isEmpty()) {
             return Map.of();
         }
-        // The recorded hold never falls, or nodes with different settings would overwrite each
-        // other.
+        // The recorded hold time never decreases. Otherwise nodes with different settings would
+        // keep overwriting each other.
         String value =
                 new JobHolders(
                                 HoldPolicy.origin(topic, lookup.image()),

@@ -31,8 +31,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Asks the coordinators which partitions the share groups with holds read. Those groups set a
- * delivery delay, or a topic names them because they did. Any thread; never blocks.
+ * Finds the share groups that hold records against retention, and asks their coordinators which
+ * partitions they read. A group holds records if it sets a delivery delay, or if a topic's {@code
+ * share.retention.holders} config lists it because it once did.
+ *
+ * <p>The held records are called jobs. A scheduled job that no group will deliver is unclaimed. Any
+ * thread may call this class, and it never blocks.
  */
 final class HoldingGroups {
 
@@ -40,13 +44,24 @@ final class HoldingGroups {
     enum Knowledge {
         /** Its coordinator has responded. */
         CURRENT,
-        /** It has not, but the topics name the group, or it responded earlier. */
+        /**
+         * Its coordinator has not responded, but a topic's holders config lists the group, or there
+         * is an earlier response.
+         */
         RECORDED,
-        /** It has not, and the group may read any topic. */
+        /**
+         * Its coordinator has not responded and nothing is recorded, so the group may read any
+         * topic.
+         */
         NONE
     }
 
-    /** One group. {@code starts} is its coordinator's last response. */
+    /**
+     * One share group.
+     *
+     * @param delays whether it currently sets a delivery delay
+     * @param starts its start offsets, from its coordinator's last response
+     */
     record Group(
             String id,
             boolean delays,
@@ -73,7 +88,11 @@ final class HoldingGroups {
             return knowledge == Knowledge.CURRENT;
         }
 
-        /** Whether it holds, or may hold, the jobs of a topic that names these holders. */
+        /**
+         * Whether the group holds, or may hold, a topic's jobs.
+         *
+         * @param named the groups in that topic's holders config
+         */
         boolean holds(UUID topicId, List<String> named) {
             if (named.contains(id)) {
                 return !isCurrent() || topics.contains(topicId);
@@ -82,7 +101,10 @@ final class HoldingGroups {
         }
     }
 
-    /** The responses are newer than the image, and cover every group that its topics name. */
+    /**
+     * The result of asking the coordinators. Their responses are newer than {@code image}, and
+     * cover every group that a topic in it lists as a holder.
+     */
     record Lookup(MetadataImage image, List<Group> groups) {
 
         List<Group> holdersOf(UUID topicId) {
@@ -92,21 +114,24 @@ final class HoldingGroups {
     }
 
     /**
-     * The groups that hold one partition, or may.
+     * The groups that hold, or may hold, one partition's jobs.
      *
-     * @param claimedFrom a group that has responded delivers the scheduled jobs from this offset on
+     * @param claimedFrom the offset from which a group whose coordinator has responded delivers the
+     *     scheduled jobs; {@code Long.MAX_VALUE} if there is none
      */
     record Readers(Lookup lookup, List<Group> groups, long claimedFrom) {
 
         /**
-         * Whether this is a copy that keeps every record, because none of its groups has arrived.
+         * Whether the topic is a restored or mirrored copy that keeps every record, because none of
+         * its original's groups has appeared yet.
          */
         boolean awaitsGroups(TopicImage topic, HoldPolicy policy, long nowMillis) {
             return groups.isEmpty() && policy.awaitsGroups(topic, lookup.image(), nowMillis);
         }
 
         /**
-         * Where a search for unclaimed jobs ends. A group that has not responded holds them all.
+         * Returns the offset at which a search for unclaimed jobs ends. It is 0 if a coordinator
+         * has not responded, because that group then holds every record anyway.
          */
         long unclaimedEnd(long end) {
             return groups.stream().allMatch(Group::isCurrent) ? Math.min(end, claimedFrom) : 0;
@@ -163,8 +188,9 @@ final class HoldingGroups {
     }
 
     /**
-     * Ask for the groups' start offsets only after this. A group that starts in between is then
-     * found there, and its jobs also count as unclaimed.
+     * Finds the groups that hold a partition's jobs. Ask the leader for their start offsets only
+     * after this completes. A group that starts in between then shows in those offsets, and its
+     * jobs also count as unclaimed, so none is missed.
      */
     CompletableFuture<Readers> readersOf(TopicIdPartition id, HoldPolicy policy) {
         return find().thenCompose(
@@ -193,8 +219,9 @@ final class HoldingGroups {
     }
 
     /**
-     * An offset that a reset, restore or mirror has set claims all jobs, and so gives up those
-     * before it, unless the topic records that a group has skipped them.
+     * Returns the offset from which the group is responsible for the partition's jobs. If a reset,
+     * restore or mirror has set its start offset, the group claims all jobs, which releases those
+     * before that offset. The exception is jobs that the topic records as skipped by a group.
      */
     private CompletableFuture<Long> claimedFrom(
             Group group, TopicIdPartition id, HoldPolicy policy) {
@@ -216,8 +243,8 @@ final class HoldingGroups {
                                 return given || earliest ? ifGiven : Long.MAX_VALUE;
                             }
                             Skipped skipped = SnapshotCodec.snapshot(stored.snapshot()).skipped();
-                            // A restore of only the metadata gives an offset, but keeps the
-                            // snapshot.
+                            // After a restore of only the metadata, the group has an explicit start
+                            // offset, but its snapshot still records what it skipped.
                             return Math.max(
                                     ifGiven, skipped.exceptJobs() ? 0 : skipped.endOffset());
                         })
@@ -230,13 +257,14 @@ final class HoldingGroups {
                 .thenApply(done -> started.stream().map(CompletableFuture::join).toList());
     }
 
-    /** Includes every change before the call. */
+    /** Looks the groups up. The result includes every change that was made before this call. */
     CompletableFuture<Lookup> find() {
         return lookups.next();
     }
 
     private CompletableFuture<Lookup> lookUp() {
-        // In this order no group is missed, because its topics name it before its delay is removed.
+        // Read the delays before the topics. A group is added to its topics' holders before its
+        // delay is removed, so this order misses no group.
         Set<String> delaying = Set.copyOf(delaying());
         MetadataImage image = metadata.get();
         Set<String> named = new HashSet<>();

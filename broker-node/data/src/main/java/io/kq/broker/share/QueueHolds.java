@@ -41,30 +41,39 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Keeps the unfinished jobs of share groups with delays beyond their topic's retention. The topic
- * records who holds it ({@link HoldRecorder}). How far is not stored: a leader asks those groups
- * before each deletion, so a new leader needs no handover, and followers only follow. Any thread.
+ * Keeps retention and compaction from deleting jobs. A job is a record that a share group with
+ * delivery delays has not finished, or a scheduled record that no group reads yet ("unclaimed").
+ *
+ * <p>A topic config lists the groups that hold the topic's jobs ({@link HoldRecorder}). The held
+ * offsets are not stored: the leader asks those groups before each deletion, so a new leader needs
+ * no handover, and followers take their log start offset from the leader. Any thread may call it.
  */
 public final class QueueHolds implements Holder {
 
-    /** The node setting with the longest hold. */
+    /** The node setting for how much longer than its retention a job may be kept. */
     public static final String SETTING = "group.share.retention.hold.ms";
 
-    /** The value with which nothing is held. */
+    /** The value of {@link #SETTING} that disables holds. */
     public static final long OFF = -1;
 
-    /** Its default in a new cluster. */
+    /** The default of {@link #SETTING} in a new cluster. */
     public static final long DEFAULT_MILLIS = Duration.ofDays(90).toMillis();
 
     /** How often a partition that rejects writes checks whether its jobs are finished. */
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
-    /** What other nodes know of share groups. Never blocks, and each call ends within a timeout. */
+    /**
+     * The calls to group coordinators, partition leaders and the controller. None blocks, and each
+     * ends within a timeout.
+     */
     public interface Directory {
-        /** From the group's coordinator; empty if there is no such share group. */
+        /**
+         * Asks the group's coordinator for its start offsets. They are empty if there is no such
+         * share group.
+         */
         CompletableFuture<Map<TopicIdPartition, ShareStart>> startsOf(String groupId);
 
-        /** {@link ShareBacklog#startOffset}, from the partition's leader. */
+        /** Asks the partition's leader for the group's current {@link ShareBacklog#startOffset}. */
         CompletableFuture<Long> startOffset(ShareKey key, ShareStart start);
 
         /** Changes a topic's configs with the node's identity. */
@@ -74,10 +83,16 @@ public final class QueueHolds implements Holder {
         CompletableFuture<Long> controllerIndex();
     }
 
-    /** A partition that rejects writes, and the check that found it full. */
+    /**
+     * The state of a partition that rejects writes because held jobs keep it above {@code
+     * retention.bytes}, with the topic configs and the expiry that the check used.
+     */
     private record Full(Hold hold, Map<String, String> configs, Expiry expiry) {}
 
-    /** A leader change can truncate the log, which voids what was found in it. */
+    /**
+     * A log in one leader epoch. Results are cached per epoch, because a leader change can truncate
+     * the log.
+     */
     private record Replica(PartitionLog log, int leaderEpoch) {
 
         static Replica of(PartitionLog log, MetadataImage image) {
@@ -99,13 +114,15 @@ public final class QueueHolds implements Holder {
     private final Map<Replica, CheckedEnd> following = new ConcurrentHashMap<>();
     private final SharedLookups<Long> controllerIndex;
 
-    /** Of the partitions that have expired records. */
+    /** The retention checks of the partitions that have expired records. */
     private final Map<PartitionLeader, RetentionHolds> expiring = new ConcurrentHashMap<>();
 
     private final Set<PartitionLeader> asking = ConcurrentHashMap.newKeySet();
     private final Map<PartitionLeader, Full> full = new ConcurrentHashMap<>();
 
-    /** {@code setting}: the value of {@link #SETTING}. */
+    /**
+     * @param setting supplies the value of {@link #SETTING}
+     */
     public QueueHolds(
             SharePartitions partitions,
             Directory directory,
@@ -123,9 +140,10 @@ public final class QueueHolds implements Holder {
     }
 
     /**
-     * A group with delays that would start behind unclaimed jobs starts before them instead, and
-     * skips only the other records. Any other group records that it has not claimed them, in its
-     * snapshot and, for copies, in the topic.
+     * Returns a group's initial state in a partition, which normally starts at {@code offset}. If
+     * there may be unclaimed jobs before that offset, a group with delays starts before them
+     * instead, and skips only the other records. Any other group records that it has skipped them:
+     * in its snapshot, and in the topic's config, which restored and mirrored copies inherit.
      */
     private CompletableFuture<ShareSnapshot> firstSnapshot(
             long offset, ShareKey key, PartitionLeader leader) {
@@ -171,7 +189,10 @@ public final class QueueHolds implements Holder {
         return HoldPolicy.of(topic, metadata.get(), setting.getAsLong());
     }
 
-    /** A dead letter keeps its job's header, but is not scheduled. */
+    /**
+     * Whether this is a dead-letter topic. Its records keep the delivery-time header of the
+     * original job, but are not scheduled.
+     */
     static boolean hasDeadLetters(TopicImage topic) {
         return TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs());
     }
@@ -179,15 +200,17 @@ public final class QueueHolds implements Holder {
     @Override
     public void admit(PartitionLeader leader, BatchBytes batch) {
         Full state = full.get(leader);
-        // The log acknowledges a batch that it already has. A rejection would report it as lost.
+        // Admit the retry of a batch that the log already has. A rejection would tell the producer
+        // that it was not written.
         if (state != null && !leader.log().hasBatch(batch.header())) {
             throw rejection(leader.partition(), state.hold());
         }
     }
 
     /**
-     * Retention and compaction rely on the topic's record of its jobs. So under a strict policy no
-     * batch is appended unsearched, and no job before that record is committed.
+     * Retention and compaction rely on the topic's holders config to know that it has jobs. So
+     * under a {@linkplain HoldPolicy#strict strict} policy, a batch must be searched for scheduled
+     * records before it is appended, and the first job must wait until that config is committed.
      */
     @Override
     public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
@@ -205,7 +228,8 @@ public final class QueueHolds implements Holder {
             return !BatchValidator.findsDeliveryTime(batch).orElse(true);
         }
 
-        // An older cluster pays for reading unvalidated batches only if it uses delays.
+        // Without a strict policy, search batches that are not validated yet only if some group
+        // uses delays, because that costs an extra read.
         if (policy.millis() != OFF
                 && (batch.isValidated() || !groups.delaying().isEmpty())
                 && !recorder.hasJobs(topic)
@@ -230,7 +254,10 @@ public final class QueueHolds implements Holder {
                         });
     }
 
-    /** Names no group, because a producer need not be allowed to describe it. */
+    /**
+     * The error for a write to a full partition. It names no group, because the producer may not be
+     * allowed to describe it.
+     */
     private static RejectedException rejection(TopicPartition partition, Hold hold) {
         return new RejectedException(
                         ErrorCode.LIMIT_EXCEEDED,
@@ -311,13 +338,17 @@ public final class QueueHolds implements Holder {
         }
     }
 
-    /** Retention runs minutes apart, which is too long to keep producers waiting. */
+    /**
+     * Checks a full partition again. Retention runs only every few minutes, which is too long to
+     * keep rejecting producers.
+     */
     private void recheck(PartitionLeader leader) {
         Full state = full.get(leader);
         if (state == null) {
             return;
         }
-        // Under other configs the expiry is wrong, and could turn jobs into dead letters.
+        // If the configs have changed, the saved expiry is out of date, and using it could
+        // dead-letter jobs that should stay.
         if (!leader.isLeading()
                 || holdMillis(leader.topicId()) == OFF
                 || metadata.get()
@@ -332,8 +363,8 @@ public final class QueueHolds implements Holder {
     }
 
     /**
-     * Completes when the group's topics record its holds, which then outlast its delay config.
-     * Fails with NOT_READY while its coordinator is unavailable.
+     * Completes when the group is in the holders config of its topics, so that its jobs stay held
+     * even if its delay is removed. Fails with NOT_READY while its coordinator is unavailable.
      */
     public CompletableFuture<Void> record(String groupId) {
         return recorder.record(groupId);
@@ -383,7 +414,9 @@ public final class QueueHolds implements Holder {
                 .toList();
     }
 
-    /** For the topic's producers, from any node. */
+    /**
+     * Returns the limits on scheduling jobs in a topic, for its producers. Any node can serve this.
+     */
     public CompletableFuture<SchedulingLimits> limitsOf(TopicImage topic, TopicSettings settings) {
         return groups.find()
                 .thenApply(
@@ -423,7 +456,10 @@ public final class QueueHolds implements Holder {
                 .toList();
     }
 
-    /** Forgets deleted topics and ended leader epochs, and updates what the topics record. */
+    /**
+     * Drops the state of deleted topics and ended leader epochs, and updates every topic's holders
+     * config.
+     */
     public void cleanUp() {
         expiring.keySet().removeIf(leader -> !leader.isLeading());
         MetadataImage image = metadata.get();

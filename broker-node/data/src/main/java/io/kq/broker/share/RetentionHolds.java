@@ -21,23 +21,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the jobs among the expired records of one led partition, and has those at a limit saved as
- * dead letters. Any thread, but one check at a time; never blocks.
+ * Finds the jobs among the expired records of one partition that this node leads. A job is a record
+ * that a share group with delivery delays has not finished, or a scheduled record that no group
+ * reads yet ("unclaimed"). Jobs that exceed the size limit or the longest hold are dead-lettered if
+ * their group is configured for that.
+ *
+ * <p>Any thread may call it, but only one check may run at a time. It never blocks.
  */
 final class RetentionHolds {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionHolds.class);
 
     /**
-     * What retention would delete of a partition.
+     * The offsets up to which retention would delete a partition's records.
      *
-     * @param end the log start offset without the hold on jobs
-     * @param forcedEnd the records before it exceed the size limit or the longest hold
-     * @param oversizeEnd the records before it exceed the size limit
+     * @param end the new log start offset if no jobs were held
+     * @param forcedEnd the records before this offset exceed the size limit or the longest hold
+     * @param oversizeEnd the records before this offset exceed the size limit
      */
     record Expiry(long end, long forcedEnd, long oversizeEnd) {}
 
-    /** {@code saves}: whether dead letters will free the records that are at a limit. */
+    /**
+     * The hold of one group, or that of the unclaimed jobs.
+     *
+     * @param saves whether jobs that exceed a limit will be dead-lettered, after which they may be
+     *     deleted
+     */
     private record Claim(Hold hold, boolean saves) {}
 
     private final PartitionLeader leader;
@@ -71,7 +80,10 @@ final class RetentionHolds {
         return Optional.ofNullable(overSizeLimit);
     }
 
-    /** Never fails: a holder that cannot be asked has an unknown offset. */
+    /**
+     * Returns the holds on the expired records. If a group cannot be asked, its hold has an unknown
+     * offset, and the future does not fail.
+     */
     CompletableFuture<List<Hold>> check(TopicImage topic, HoldPolicy policy, Expiry expiry) {
         return groups.readersOf(leader.log().partition(), policy)
                 .thenCompose(
@@ -93,7 +105,10 @@ final class RetentionHolds {
                 .thenApply(claims -> atLimits(claims, policy, expiry));
     }
 
-    /** An unknown offset may become known, so it does not stop the producers at once. */
+    /**
+     * Builds a claim from the lookup of its offset. A failed lookup may succeed next time, so it
+     * counts as a claim that saves its jobs, which does not block producers at once.
+     */
     private CompletableFuture<Claim> claim(
             Hold.Kind kind, String name, boolean saves, CompletableFuture<Long> offset) {
         return offset.exceptionally(
@@ -144,7 +159,8 @@ final class RetentionHolds {
         }
         long end = readers.unclaimedEnd(expiry.end());
         boolean hasJobs = recorder.hasJobs(topic);
-        // Earlier releases did not search batches on append, and a copy may have their records.
+        // Jobs may exist that the topic does not record: earlier releases did not search batches on
+        // append, and a restored or mirrored topic may have such records.
         boolean mayHaveJobs =
                 hasJobs
                         || groups.delaying().stream()
@@ -173,7 +189,11 @@ final class RetentionHolds {
                         });
     }
 
-    /** A strict policy stops the producers at the size limit. Any other gives the jobs up. */
+    /**
+     * Applies the size limit and the longest hold to the claims. A {@linkplain HoldPolicy#strict
+     * strict} policy keeps the jobs, and rejects producers at the size limit. Any other policy lets
+     * retention delete the jobs beyond a limit, unless they are being dead-lettered.
+     */
     private List<Hold> atLimits(List<Claim> claims, HoldPolicy policy, Expiry expiry) {
         List<Hold> holds =
                 claims.stream()

@@ -6,12 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one lookup at a time. All calls during one share the next. Any thread; never blocks. */
+/**
+ * Coalesces concurrent lookups. Only one runs at a time, and all calls that arrive while it runs
+ * share the next one, so no caller gets a result that is older than its call. Any thread may call
+ * it, and it never blocks.
+ */
 final class SharedLookups<T> {
 
     private final Supplier<CompletableFuture<T>> lookUp;
 
-    // Guarded by this.
+    // The lookup that was started or queued last. Guarded by this.
     private CompletableFuture<?> latest = completedFuture(null);
     private @Nullable CompletableFuture<T> queued;
 
