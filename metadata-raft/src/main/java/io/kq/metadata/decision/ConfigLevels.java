@@ -15,12 +15,13 @@ import java.util.Set;
 
 /**
  * Rejects config values that a node of an earlier version cannot apply, until the cluster's {@code
- * metadata.version} shows that none is left. Such a node fails on a value outside its range, and
- * its followers cannot receive a larger batch. Pure.
+ * metadata.version} shows that no such node is left. An older node would fail on a value outside
+ * the range that it knows, and as a follower could not receive a batch above its own size limit.
+ * Pure.
  */
 final class ConfigLevels {
 
-    /** Version 0.1.0 accepts only their defaults. */
+    /** The configs for which version 0.1.0 accepts only the default value. */
     private static final Set<TopicConfig> FIXED_AT_LEVEL_2 =
             Set.of(
                     TopicConfig.COMPRESSION_TYPE,
@@ -41,7 +42,10 @@ final class ConfigLevels {
     private static final Set<TopicConfig> JOB_HOLDS =
             Set.of(TopicConfig.SHARE_RETENTION_HOLD_MS, TopicConfig.SHARE_RETENTION_HOLDERS);
 
-    /** The topic config that gives the range, by the name of the broker setting. */
+    /**
+     * The broker settings whose range was widened at {@code metadata.version} 7, each with the
+     * topic config that defines the range.
+     */
     private static final Map<String, TopicConfig> SIZES_WIDENED_AT_LEVEL_7 =
             Map.of(
                     "max.message.bytes",

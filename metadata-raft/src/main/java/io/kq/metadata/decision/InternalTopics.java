@@ -22,12 +22,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Creates, grows and protects the topics that only nodes write to. Pure. */
+/**
+ * The controller's rules for internal topics, to which only nodes write: the schema registry, the
+ * offsets topic and the share state topic. It completes their creation requests, adds replicas as
+ * the cluster grows, and rejects other changes. The methods are pure functions.
+ */
 public final class InternalTopics {
 
     private static final int DEFAULT_REPLICAS = 3;
 
-    /** Compaction limits the topic's size, whatever the cluster's defaults are. */
+    /**
+     * The configs of a compacted internal topic. They are explicit so that compaction limits its
+     * size, whatever the cluster's defaults are.
+     */
     private static final Map<String, String> COMPACTED_CONFIGS =
             Map.of(
                     TopicConfig.CLEANUP_POLICY.key(), "compact",
@@ -161,7 +168,11 @@ public final class InternalTopics {
         }
     }
 
-    /** Rejects a change of an internal topic. */
+    /**
+     * Rejects a change if the topic is internal.
+     *
+     * @param rule the reason, for the error message
+     */
     static void protect(TopicImage topic, String rule) {
         if (topic.internal()) {
             throw reserved(topic.name(), rule);

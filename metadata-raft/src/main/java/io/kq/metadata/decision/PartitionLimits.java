@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 
 /**
- * Rejects partitions that the brokers cannot hold (ADR 52). Capacities are soft state: each broker
- * reports its own when it opens a session. Only growth is checked, so a cluster that is over a
- * limit keeps running and can shrink. Loop thread only.
+ * Rejects partitions that the brokers cannot hold (ADR 52). Capacities are not stored in the
+ * metadata log: each broker reports its own when it opens a session. Only growth is checked, so a
+ * cluster that is over a limit keeps running and can shrink. Loop thread only.
  */
 public final class PartitionLimits {
 
@@ -35,7 +35,8 @@ public final class PartitionLimits {
      * Creates limits to which no broker has reported yet.
      *
      * @param assumed the capacity of a broker that is down, or whose version reports none
-     * @param heap the heap budget that the stores on the controller's node share
+     * @param heap the heap budget that partitions share with groups and other state on the
+     *     controller's node
      * @param committedCount the number of partitions that {@code heap} already counts
      */
     public PartitionLimits(BrokerCapacity assumed, StoreHeap heap, IntSupplier committedCount) {
@@ -44,7 +45,7 @@ public final class PartitionLimits {
         this.committedCount = committedCount;
     }
 
-    /** Limits that no other store affects. */
+    /** Creates limits that do not depend on a shared heap budget. */
     public PartitionLimits(BrokerCapacity assumed) {
         this(assumed, StoreHeap.UNLIMITED, () -> 0);
     }
@@ -94,9 +95,9 @@ public final class PartitionLimits {
     }
 
     /**
-     * The partitions that fit the shared heap budget; unlimited if it does not lower the
-     * controller's own limit. The controller's node represents all nodes, and is assumed to host as
-     * many replicas as an average broker.
+     * Returns how many partitions fit the shared heap budget, or {@code Long.MAX_VALUE} if that is
+     * not below the controller's own partition limit. The controller's node represents all nodes,
+     * and is assumed to host as many replicas as an average broker.
      */
     private long sharedHeapLimit(int replicationFactor, MetadataImage image) {
         long hostCount = Math.max(replicationFactor, image.replicaHosts().size());

@@ -34,7 +34,7 @@ public record ReplicaReport(
         epochs = List.copyOf(epochs);
     }
 
-    /** A report without a leader epoch. */
+    /** Creates a report from a broker that does not report its leader epoch. */
     public ReplicaReport(
             boolean readable,
             long startOffset,
@@ -54,7 +54,7 @@ public record ReplicaReport(
                 OptionalInt.empty());
     }
 
-    /** A report without a mark. */
+    /** Creates a report from a broker that saves no {@link HistoryMark}. */
     public ReplicaReport(
             boolean readable,
             long startOffset,
@@ -115,8 +115,9 @@ public record ReplicaReport(
     }
 
     /**
-     * Returns the report with its log start marked as inferred if that start proves no deletion,
-     * because segments may have been lost instead (rule 48).
+     * Returns the report with its log start offset flagged as inferred, if that offset does not
+     * prove that the earlier records were deleted on purpose. The replica may have lost segments
+     * instead (rule 48).
      */
     ReplicaReport judgedBy(History history) {
         return history.doubtsStart(evidence(), startOffset)

@@ -41,7 +41,7 @@ import java.util.function.Supplier;
  */
 public final class LogOperations implements AutoCloseable {
 
-    /** A connection has at most one batch in a validation queue. */
+    /** The capacity of each validation queue. A connection has at most one batch in a queue. */
     private static final int VALIDATIONS_WAITING_MAX = 10_000;
 
     private final MemoryPlan memory;
@@ -104,7 +104,7 @@ public final class LogOperations implements AutoCloseable {
     }
 
     /**
-     * Keeps clients from changing the records of an internal topic.
+     * Rejects a client's request that would change the records of an internal topic.
      *
      * @throws RejectedException INVALID_TOPIC_NAME
      */
@@ -120,7 +120,9 @@ public final class LogOperations implements AutoCloseable {
         return PartitionRouter.presented(context, rejection);
     }
 
-    /** Checks the records of topics with schema rules against this registry. */
+    /**
+     * Sets the schema registry against which the records of topics with schema rules are validated.
+     */
     public void validateWith(Supplier<RecordSchemas> registry) {
         resources.gate().use(registry);
     }
@@ -176,7 +178,10 @@ public final class LogOperations implements AutoCloseable {
         return new RecordPoll(resources, context);
     }
 
-    /** Authorizes and routes a fetch of slices. Call it on {@code loop}. */
+    /**
+     * Authorizes and routes a Kafka Fetch, whose response refers to slices of the logs. Call it on
+     * {@code loop}.
+     */
     public SliceFetch fetch(
             RequestContext context,
             List<FetchPartition> partitions,
@@ -192,7 +197,7 @@ public final class LogOperations implements AutoCloseable {
         return resources.reads().readAhead(loop);
     }
 
-    /** For the parts of the request layer that authorize and route their own reads. */
+    /** Returns direct access to the logs, for callers that authorize and route their own reads. */
     public PartitionReads reads() {
         return resources.reads();
     }
@@ -219,8 +224,8 @@ public final class LogOperations implements AutoCloseable {
     }
 
     /**
-     * A writer for the transaction coordinator, which reaches other nodes' partitions through
-     * {@code remote}.
+     * Returns the writer of transaction markers for the transaction coordinator. It reaches other
+     * nodes' partitions through {@code remote}.
      */
     public MarkerWriter markers(RemoteMarkers remote) {
         return (partition, marker, epochBumped) ->

@@ -103,7 +103,8 @@ final class PartitionRouter {
     /**
      * Returns the leader on this node, for a request that is never forwarded.
      *
-     * @param currentEpoch the leader epoch that the caller knows; negative: none
+     * @param currentEpoch the leader epoch that the caller knows, or a negative value to skip that
+     *     check
      * @throws RejectedException as {@link #route}; NOT_LEADER, FENCED_LEADER_EPOCH,
      *     UNKNOWN_LEADER_EPOCH
      */
@@ -116,7 +117,10 @@ final class PartitionRouter {
         throw ((RemoteLeader) route).notLeader();
     }
 
-    /** Starts {@code action} if this node leads the partition. A rejection fails the result. */
+    /**
+     * Starts {@code action} if this node leads the partition, and otherwise returns the remote
+     * leader. A rejection is returned as a failed local result, and is not thrown.
+     */
     <T> Routed<T> run(PartitionRef ref, Function<PartitionLeader, CompletableFuture<T>> action) {
         try {
             PartitionRoute route = route(ref);

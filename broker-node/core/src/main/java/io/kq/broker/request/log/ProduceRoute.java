@@ -30,7 +30,10 @@ public final class ProduceRoute {
 
     private @Nullable PartitionLeader leader;
 
-    /** Null until a batch has had to wait for a worker. */
+    /**
+     * The batches that wait for validation on a worker thread, and those queued behind them. Null
+     * until the first batch has to wait.
+     */
     private @Nullable HeldBatches held;
 
     /** The transactional id of the last transactional batch, with its cached authorization. */
@@ -77,7 +80,8 @@ public final class ProduceRoute {
      * @throws RejectedException the caller is denied; INVALID_ARGUMENT, UPGRADE_NEEDED
      */
     public TransactionClaim authorize(String transactionalId) {
-        // The id is kept for as long as the stream lasts, and no budget is charged for that.
+        // Limit the id's length, because it is cached for the life of the stream and is not charged
+        // to any memory budget.
         if (transactionalId.length() > TransactionClaim.ID_CHARS_MAX) {
             throw new RejectedException(
                             ErrorCode.INVALID_ARGUMENT,
@@ -102,7 +106,10 @@ public final class ProduceRoute {
         return known.claim();
     }
 
-    /** Whether earlier batches wait for a worker, so that a new batch must queue behind them. */
+    /**
+     * Whether earlier batches are waiting for validation on a worker thread, so that a new batch
+     * must queue behind them.
+     */
     boolean isHolding() {
         return held != null && !held.isEmpty();
     }

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 /**
  * One share fetch in progress. It waits for records, confirms that this node still owned their
  * share partitions when it acquired them, rechecks the client's permissions if the ACLs have
- * changed, and charges the quota. Records that fail a check are given back, and their partition
- * gets an error.
+ * changed, and charges the quota. Records that fail a check are released for redelivery, and their
+ * partition gets an error.
  */
 final class ShareFetch {
 
@@ -38,7 +38,7 @@ final class ShareFetch {
 
     /**
      * Starts the fetch. If the caller completes or cancels the result, the wait ends and any
-     * acquired records are given back. {@code sending} receives the reads before the result
+     * acquired records are released. {@code sending} receives the reads before the result
      * completes.
      */
     CompletableFuture<ShareFetchResult> start(
@@ -100,7 +100,8 @@ final class ShareFetch {
     private static SharePass.Taken failed(SharePass.Taken taken, Throwable failure) {
         taken.giveBack();
         RejectedException error = Failures.rejection(failure);
-        // Whatever became of the state write, this fetch has had no effect.
+        // Report a definite error even if the write of the share state has an unknown outcome,
+        // because this fetch delivers no records of the partition.
         RejectedException definite =
                 new RejectedException(error.code(), error.getMessage(), true, error.metadata());
         return new SharePass.Taken(

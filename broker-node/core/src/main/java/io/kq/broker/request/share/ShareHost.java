@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What share partitions need from their node.
+ * The node's services that share partitions depend on.
  *
  * @param topicCreator creates a topic with the node's identity, unless it exists
  * @param topicConfigurer changes a topic's configs with the node's identity

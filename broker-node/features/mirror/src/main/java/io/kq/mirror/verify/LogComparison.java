@@ -15,9 +15,9 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the first difference between a log and its copy. Each side of a compacted topic may have
- * removed other records, so there a record may be on one side only if a later one of its key
- * replaces it.
+ * Finds the first difference between a source log and its mirrored copy. In a compacted topic, the
+ * two sides may have removed different records. There, a record may be missing on one side if a
+ * later record with the same key replaces it.
  */
 final class LogComparison {
 
@@ -26,13 +26,19 @@ final class LogComparison {
     private final Rules rules;
     private final LongConsumer progress;
 
-    /** By the digest of a key, its newest record if only one side has that. */
+    /** The keys whose newest record so far is on only one side, by the digest of the key. */
     private final Map<UUID, Unmatched> unmatched = new HashMap<>();
 
-    /** The same for tombstones. The other side must not end with a value of their keys. */
+    /**
+     * The keys whose newest record is a tombstone that only one side has. That is a difference only
+     * if the other side ends with a value for the key.
+     */
     private final Map<UUID, Unmatched> tombstones = new HashMap<>();
 
-    /** If there are too many such keys, each of several passes takes a share of them. */
+    /**
+     * The number of passes over the logs. If the unmatched keys exceed the limit, they are divided
+     * by hash among several passes.
+     */
     private int passCount = 1;
 
     private int pass;
@@ -40,10 +46,12 @@ final class LogComparison {
     private long lastDeletedHere = -1;
 
     /**
-     * What is compared.
+     * The parameters of a comparison.
      *
-     * @param endOffset both logs have reached it
-     * @param ownStart the copy's own retention may have deleted records
+     * @param endOffset the end of the compared range, which both logs have reached
+     * @param ownStart whether the copy has its own retention, and may therefore start later than
+     *     the source
+     * @param keysMax the most unmatched keys and tombstones that one pass keeps in memory
      */
     record Rules(long endOffset, boolean compacted, boolean ownStart, int keysMax) {}
 
@@ -93,7 +101,8 @@ final class LogComparison {
                 continue;
             }
             long offset = Math.min(source.offset(), copy.offset());
-            // What has replaced an unmatched record may have been written after the end was read.
+            // Read past the end offset while records are unmatched, because the record that
+            // replaced one may have been written after the end offset was chosen.
             if (offset >= rules.endOffset()
                     && (unmatched.isEmpty() || (source.hasEnded() && copy.hasEnded()))) {
                 break;
@@ -116,7 +125,11 @@ final class LogComparison {
     }
 
     /**
-     * Reads the side that lacks tombstones again, because the keys of equal records are not kept.
+     * Finds a key that one side has deleted with a tombstone while the other side still has a
+     * value. It reads that other side again, because the first read does not keep the keys of
+     * matching records.
+     *
+     * @param onSource whether to check the source's tombstones, and not the copy's
      */
     private Optional<String> lostTombstone(RecordStream.Reader lacking, boolean onSource) {
         if (tombstones.values().stream().noneMatch(one -> one.onSource() == onSource)) {
@@ -171,7 +184,8 @@ final class LogComparison {
             noteDeletedHere(source);
         }
         if (compared && offset < copy.startOffset()) {
-            // The copy may have followed a deletion that the source's last response did not show.
+            // Read the source's log start offset again: the copy may have applied a deletion that
+            // the source's last response did not show yet.
             compared = offset >= sourceLog.read(offset).fetched().startOffset();
         }
         boolean matched = onSource && onCopy && offset >= copy.startOffset();
@@ -212,7 +226,10 @@ final class LogComparison {
         }
     }
 
-    /** After {@link #firstDifference}, the source's records that the copy has deleted by itself. */
+    /**
+     * Describes the offsets that the source still has but the copy's own retention has deleted, or
+     * returns empty if there are none. Call it after {@link #firstDifference}.
+     */
     Optional<String> deletedHere() {
         if (lastDeletedHere < 0) {
             return Optional.empty();
@@ -242,7 +259,10 @@ final class LogComparison {
         }
     }
 
-    /** The digest of the current record's key; empty if the record replaces no other. */
+    /**
+     * Returns the digest of the current record's key. It is empty for control records, aborted
+     * records and records without a key, which replace no other record in compaction.
+     */
     private static Optional<UUID> keyOf(RecordStream side) {
         RecordReader record = side.record();
         return record.isControl() || side.isAborted() || !record.hasKey()
