@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.kq.internal.v1.CommittedOffsetRecord;
 import io.kq.internal.v1.MetadataRecord.RecordCase;
 import io.kq.internal.v1.ShareGroupStartsChangedRecord;
 import io.kq.internal.v1.ShareGroupTopicsChangedRecord;
@@ -81,7 +82,7 @@ class BackupCoversMetadataTest {
 
     /**
      * Members come again, and are given their shares anew; topics are known by the offsets. The
-     * first member to join also decides the group's type.
+     * first member to join also decides the group's type, and brings a streams group's topology.
      */
     private static final Set<io.kq.internal.v1.ShardRecord.RecordCase> OF_MEMBERS =
             EnumSet.of(
@@ -96,6 +97,7 @@ class BackupCoversMetadataTest {
                     io.kq.internal.v1.ShardRecord.RecordCase.SHARE_REMOVED,
                     io.kq.internal.v1.ShardRecord.RecordCase.OFFSETS_REMOVED,
                     io.kq.internal.v1.ShardRecord.RecordCase.TOPICS_KNOWN,
+                    io.kq.internal.v1.ShardRecord.RecordCase.STREAMS_GROUP_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.CLASSIC_GROUP_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.CLASSIC_MEMBER_CHANGED,
                     io.kq.internal.v1.ShardRecord.RecordCase.CLASSIC_ASSIGNMENTS_CHANGED);
@@ -186,6 +188,9 @@ class BackupCoversMetadataTest {
         // These records are differences, and those of a snapshot are from an empty group.
         fields.remove(ShareGroupTopicsChangedRecord.getDescriptor().findFieldByName("removed"));
         fields.remove(ShareGroupStartsChangedRecord.getDescriptor().findFieldByName("removed"));
+        // Not restored, as kafka-protocol.md says: online backups read offsets through the public
+        // API, which lacks a commit's own retention time. Then offsets.retention applies.
+        fields.remove(CommittedOffsetRecord.getDescriptor().findFieldByName("kept_until_ms"));
         assertThat(seen).containsAll(fields);
     }
 
