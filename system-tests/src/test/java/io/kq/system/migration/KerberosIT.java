@@ -2,6 +2,7 @@ package io.kq.system.migration;
 
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.migration.Credentials.succeed;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -201,6 +202,27 @@ class KerberosIT extends KerberosCases {
                                 + Base64.getEncoder().encodeToString("a:b".getBytes(UTF_8)))) {
             assertThatThrownBy(() -> callOverGrpc(other)).hasMessageStartingWith("UNAUTHENTICATED");
         }
+    }
+
+    @Test
+    void aUsedTokenIsRefusedUnderAnotherHostName() throws Exception {
+        String token = token("kafka", KerberosTokens.KERBEROS, true);
+        assertThat(callOverGrpc(token)).isTrue();
+        byte[] used = Base64.getDecoder().decode(token.substring(CallHeaders.NEGOTIATE.length()));
+        Exchange exchange = exchange("alice");
+        assertThat(topicsOf(exchange)).containsExactly("alice");
+        for (String host : List.of("localhos1", "LOCALHOST")) {
+            String header =
+                    CallHeaders.NEGOTIATE
+                            + Base64.getEncoder().encodeToString(withHost(used, host));
+            assertThatThrownBy(() -> callOverGrpc(header)).hasMessageContaining("no key of that");
+            Exchange again = new Exchange(exchange.client(), withHost(exchange.ticket(), host));
+            assertThat(logIn(again).orElseThrow().errorMessage()).contains("no key of that");
+        }
+    }
+
+    private static byte[] withHost(byte[] token, String host) {
+        return new String(token, ISO_8859_1).replace("localhost", host).getBytes(ISO_8859_1);
     }
 
     @Test

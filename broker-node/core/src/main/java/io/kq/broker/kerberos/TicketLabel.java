@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The unencrypted part of a ticket (RFC 4120, 5.3). Anybody can write it, so it only explains a
- * rejection and never decides a login.
+ * The unencrypted part of a ticket (RFC 4120, 5.3). Anybody can write it, so it can refuse a login
+ * but never grant one.
  *
- * @param service the principal that the ticket is for; short and printable
+ * @param service the principal that the ticket is for, as the JDK spells it; any text
  * @param keyVersion zero: the ticket has none
  */
 record TicketLabel(String service, int keyVersion) {
@@ -27,6 +27,8 @@ record TicketLabel(String service, int keyVersion) {
     private static final int GSS_TOKEN = 0x60;
     private static final int TICKET = 0x61;
     private static final int AP_REQ = 0x6e;
+    private static final int AP_REQ_TOKEN_ID = 0x0100;
+    private static final int INDEFINITE_LENGTH = (byte) 0x80;
 
     /** Plus the number of a field. */
     private static final int FIELD = 0xa0;
@@ -38,17 +40,19 @@ record TicketLabel(String service, int keyVersion) {
             if (in.duplicate().get() == (byte) FIELD) {
                 in = afterMechanism(enter(in, FIELD, SEQUENCE, FIELD + 2, OCTETS));
             }
-            short unusedTokenId = in.getShort();
+            if (in.getShort() != AP_REQ_TOKEN_ID) {
+                return Optional.empty();
+            }
             ByteBuffer ticket = enter(in, AP_REQ, SEQUENCE, FIELD + 3, TICKET, SEQUENCE);
             String realm = UTF_8.decode(enter(ticket, FIELD + 1, TEXT)).toString();
             ByteBuffer name = enter(ticket, FIELD + 2, SEQUENCE, FIELD + 1, SEQUENCE);
             List<String> components = new ArrayList<>();
             while (name.hasRemaining()) {
-                components.add(UTF_8.decode(enter(name, TEXT)).toString());
+                components.add(UTF_8.decode(enter(name, TEXT)).toString().replace("@", "\\@"));
             }
             return Optional.of(
                     new TicketLabel(
-                            printable(String.join("/", components) + "@" + realm),
+                            String.join("/", components) + "@" + realm,
                             keyVersion(enter(ticket, FIELD + 3, SEQUENCE))));
         } catch (BufferUnderflowException malformed) {
             return Optional.empty();
@@ -76,14 +80,22 @@ record TicketLabel(String service, int keyVersion) {
         return unsigned(number, number.remaining());
     }
 
-    /** Descends into the next DER element with each tag, and moves {@code in} past the first. */
+    /**
+     * Descends into the next DER element with each tag, and moves {@code in} past the first. It
+     * skips only earlier fields: the JDK ignores the class of a tag, and could take another element
+     * for the one that is read here.
+     */
     private static ByteBuffer enter(ByteBuffer in, int... tags) {
         ByteBuffer content = in;
         for (int tag : tags) {
             ByteBuffer siblings = content;
             boolean isFound;
             do {
-                isFound = siblings.get() == (byte) tag;
+                int found = Byte.toUnsignedInt(siblings.get());
+                isFound = found == tag;
+                if (!isFound && (found < FIELD || found > tag)) {
+                    throw new BufferUnderflowException();
+                }
                 content = content(siblings);
             } while (!isFound);
         }
@@ -93,7 +105,7 @@ record TicketLabel(String service, int keyVersion) {
     private static ByteBuffer content(ByteBuffer in) {
         int first = in.get();
         int length = first >= 0 ? first : unsigned(in, first & 0x7f);
-        if (length < 0 || length > in.remaining()) {
+        if (first == INDEFINITE_LENGTH || length < 0 || length > in.remaining()) {
             throw new BufferUnderflowException();
         }
         ByteBuffer content = in.slice(in.position(), length);

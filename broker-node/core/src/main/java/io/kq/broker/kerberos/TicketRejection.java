@@ -3,7 +3,6 @@ package io.kq.broker.kerberos;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.security.auth.kerberos.KerberosKey;
@@ -19,19 +18,26 @@ final class TicketRejection {
 
     private TicketRejection() {}
 
+    static RejectedException noTicket() {
+        return permanent(
+                "The token has no Kerberos ticket. A client may send NTLM if it has no ticket"
+                        + " for this host.");
+    }
+
+    static RejectedException unknownService(TicketLabel ticket) {
+        return permanent(
+                "The Kerberos ticket is for "
+                        + TicketLabel.printable(ticket.service())
+                        + ", but this listener has no key of that service, host and realm in"
+                        + " its keytab.");
+    }
+
     /**
      * Explains a failure.
      *
-     * @param token the first one of the exchange
-     * @param keys those with which it was tried
+     * @param keys those with which the ticket was tried; at least one is of its service
      */
-    static RejectedException of(Exception failure, byte[] token, List<KerberosKey> keys) {
-        Optional<TicketLabel> label = TicketLabel.of(token);
-        if (label.isEmpty()) {
-            return permanent(
-                    "The token has no Kerberos ticket. A client may send NTLM if it has no ticket"
-                            + " for this host.");
-        }
+    static RejectedException of(Exception failure, TicketLabel label, List<KerberosKey> keys) {
         String reason = reason(failure);
         Matcher code = CODE.matcher(reason);
         return switch (code.find() ? code.group(1) : "") {
@@ -45,7 +51,7 @@ final class TicketRejection {
                     retriable(
                             "The clocks of the client and the node differ by more than clockskew in"
                                     + " krb5.conf allows, or the Kerberos token is that old.");
-            default -> ofKeys(label.get(), keys, reason);
+            default -> ofKeys(label, keys, reason);
         };
     }
 
@@ -59,12 +65,6 @@ final class TicketRejection {
                         .distinct()
                         .sorted()
                         .toList();
-        if (versions.isEmpty()) {
-            return permanent(
-                    start
-                            + ", but this listener has no key of that service, host and realm in"
-                            + " its keytab.");
-        }
         String mismatch =
                 start
                         + " with key version "

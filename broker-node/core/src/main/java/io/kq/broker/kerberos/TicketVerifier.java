@@ -8,20 +8,24 @@ import io.kq.protocol.kerberos.KerberosTokens;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import io.kq.runtime.TokenBucket;
+import java.nio.ByteBuffer;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.kerberos.KerberosKey;
+import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.sasl.AuthorizeCallback;
 import javax.security.sasl.Sasl;
+import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.ietf.jgss.GSSContext;
 import org.ietf.jgss.GSSCredential;
@@ -41,11 +45,18 @@ public final class TicketVerifier {
 
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
+    /**
+     * For a service without keys, the JDK tries those of the subject's first principal. This one
+     * has none.
+     */
+    private static final KerberosPrincipal KEYLESS = new KerberosPrincipal("keyless@KQ.INVALID");
+
     private final KerberosRules rules;
     private final String defaultRealm;
     private final ServiceKeys keys;
     private final boolean isHttp;
-    private final TokenBucket headerTokens;
+    private final TicketBudget headerTokens;
+    private final TicketBudget saslTokens;
     private final TokenBucket warnings;
     private final Clock clock;
 
@@ -56,17 +67,26 @@ public final class TicketVerifier {
      */
     public record Accepted(String principal, Optional<String> reply) {}
 
+    /**
+     * A SASL exchange (RFC 4752) whose ticket was accepted.
+     *
+     * @param server once it is complete, its authorization id is the client's principal
+     */
+    public record SaslStart(SaslServer server, ByteBuffer challenge) {}
+
     TicketVerifier(
             KerberosRules rules,
             String defaultRealm,
             boolean isHttp,
-            TokenBucket headerTokens,
+            TicketBudget headerTokens,
+            TicketBudget saslTokens,
             Clock clock) {
         this.rules = rules;
         this.defaultRealm = defaultRealm;
         this.keys = new ServiceKeys(rules, defaultRealm);
         this.isHttp = isHttp;
         this.headerTokens = headerTokens;
+        this.saslTokens = saslTokens;
         this.warnings =
                 new TokenBucket(
                         1.0 / WARNING_INTERVAL.toSeconds(), WARNING_INTERVAL, clock.nanoTime());
@@ -77,20 +97,17 @@ public final class TicketVerifier {
         return keys;
     }
 
-    /**
-     * The server's side of a SASL exchange (RFC 4752). Once it is complete, its authorization id is
-     * the client's principal.
-     */
-    public SaslServer newSaslServer() {
-        return withKeys(
-                new byte[0],
-                () ->
-                        Sasl.createSaslServer(
-                                "GSSAPI",
-                                rules.service(),
-                                null,
-                                Map.of(),
-                                TicketVerifier::authorize));
+    /** Verifies the first token of a SASL exchange. A token is accepted only once. */
+    public SaslStart startSasl(byte[] token, String address) {
+        return verify(token, address, saslTokens, () -> startSaslWithSubject(token));
+    }
+
+    private SaslStart startSaslWithSubject(byte[] token) throws SaslException {
+        SaslServer server =
+                Sasl.createSaslServer(
+                        "GSSAPI", rules.service(), null, Map.of(), TicketVerifier::authorize);
+        byte[] challenge = Objects.requireNonNullElse(server.evaluateResponse(token), new byte[0]);
+        return new SaslStart(server, ByteBuffer.wrap(challenge));
     }
 
     /** A client can ask for any authorization id. As in Kafka, it gets its own. */
@@ -105,19 +122,8 @@ public final class TicketVerifier {
     }
 
     /** Verifies the token of an {@code authorization} header. A token is accepted only once. */
-    public Accepted accept(byte[] token) {
-        long waitMillis = Duration.ofNanos(headerTokens.debtNanos(clock.nanoTime())).toMillis();
-        if (waitMillis > 0) {
-            throw new RejectedException(
-                            ErrorCode.QUOTA_EXCEEDED,
-                            "The node verifies at most "
-                                    + TicketVerifiers.HEADER_TOKENS_PER_SECOND
-                                    + " Kerberos tokens a second for gRPC and HTTP.")
-                    .with(RejectionCodec.RETRY_AFTER_MS, Long.toString(waitMillis));
-        }
-        Accepted accepted = withKeys(token, () -> acceptWithSubject(token));
-        headerTokens.take(1, clock.nanoTime());
-        return accepted;
+    public Accepted accept(byte[] token, String address) {
+        return verify(token, address, headerTokens, () -> acceptWithSubject(token));
     }
 
     private Accepted acceptWithSubject(byte[] token) throws GSSException {
@@ -142,10 +148,7 @@ public final class TicketVerifier {
             throw new GSSException(GSSException.FAILURE, 0, "it needs a second round");
         }
         // The JDK's native provider ignores the subject, and takes any key of the host's keytab.
-        if (!context.getTargName()
-                .toString()
-                .split("[/@]", 2)[0]
-                .equalsIgnoreCase(rules.service())) {
+        if (!hasKeyOf(keys.current(), context.getTargName().toString())) {
             throw new GSSException(GSSException.BAD_NAME, 0, "it is for another service");
         }
         return new Accepted(
@@ -153,8 +156,11 @@ public final class TicketVerifier {
                 Optional.ofNullable(reply).map(Base64.getEncoder()::encodeToString));
     }
 
-    /** The JDK takes an acceptor's keys from the current subject. */
-    private <T> T withKeys(byte[] token, PrivilegedExceptionAction<T> action) {
+    private <T> T verify(
+            byte[] token,
+            String address,
+            TicketBudget budget,
+            PrivilegedExceptionAction<T> action) {
         List<KerberosKey> current = keys.current();
         if (current.isEmpty()) {
             throw warned(
@@ -162,18 +168,47 @@ public final class TicketVerifier {
                             isHttp ? ErrorCode.UNAUTHENTICATED : ErrorCode.TOKEN_EXPIRED,
                             "The node's keytab has no key of " + rules.wanted() + "."));
         }
+        // The JDK's replay cache is keyed on the service name, which nothing authenticates.
+        TicketLabel label = TicketLabel.of(token).orElseThrow(TicketRejection::noTicket);
+        if (!hasKeyOf(current, label.service())) {
+            throw TicketRejection.unknownService(label);
+        }
+        checkBudget(budget, address);
+        boolean isAccepted = false;
         try {
-            return Subject.doAs(new Subject(true, Set.of(), Set.of(), Set.copyOf(current)), action);
+            // The JDK takes an acceptor's keys from the current subject.
+            T result =
+                    Subject.doAs(
+                            new Subject(true, Set.of(KEYLESS), Set.of(), Set.copyOf(current)),
+                            action);
+            isAccepted = true;
+            return result;
         } catch (PrivilegedActionException | RuntimeException failure) {
             // The JDK's parsers throw unchecked exceptions for some malformed tokens.
-            throw rejection(failure, token);
+            RejectedException rejection = TicketRejection.of(failure, label, current);
+            throw rejection.code().isRetriable() ? warned(rejection) : rejection;
+        } finally {
+            budget.charge(address, isAccepted, clock.nanoTime());
         }
     }
 
-    /** Explains a failure of the exchange that began with this token. */
-    public RejectedException rejection(Exception failure, byte[] token) {
-        RejectedException rejection = TicketRejection.of(failure, token, keys.current());
-        return rejection.code().isRetriable() ? warned(rejection) : rejection;
+    private static boolean hasKeyOf(List<KerberosKey> keys, String service) {
+        return keys.stream().anyMatch(key -> key.getPrincipal().getName().equals(service));
+    }
+
+    private void checkBudget(TicketBudget budget, String address) {
+        long waitMillis = Duration.ofNanos(budget.waitNanos(address, clock.nanoTime())).toMillis();
+        if (waitMillis > 0) {
+            throw warned(
+                    new RejectedException(
+                                    ErrorCode.QUOTA_EXCEEDED,
+                                    "Too many Kerberos tokens: the node verifies "
+                                            + TicketBudget.SHARE_PER_SECOND
+                                            + " a second for each address, and "
+                                            + TicketBudget.COMMON_PER_SECOND
+                                            + " more for all together.")
+                            .with(RejectionCodec.RETRY_AFTER_MS, Long.toString(waitMillis)));
+        }
     }
 
     /** A Kafka client that should retry is only disconnected, so it cannot show the reason. */

@@ -7,7 +7,6 @@ import io.kq.broker.config.Settings;
 import io.kq.broker.listener.ListenerSecurity;
 import io.kq.broker.listener.SecuredListeners;
 import io.kq.runtime.Clock;
-import io.kq.runtime.TokenBucket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,14 +20,6 @@ import javax.security.auth.kerberos.KerberosPrincipal;
 public final class TicketVerifiers {
 
     public static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
-
-    /**
-     * To detect replays, the JDK keeps about 300 bytes of each accepted token for five minutes. A
-     * Kafka client sends one for each connection, but gRPC and HTTP need one for each call.
-     */
-    static final int HEADER_TOKENS_PER_SECOND = 500;
-
-    private static final Duration HEADER_TOKENS_BURST = Duration.ofSeconds(20);
 
     /** By identity: a client listener may have the name of an HTTP port. */
     private final IdentityHashMap<ListenerSecurity, TicketVerifier> byListener =
@@ -70,8 +61,9 @@ public final class TicketVerifiers {
             Settings settings, SecuredListeners listeners, Clock clock) {
         settings.find(KerberosKeys.KRB5_CONF).ifPresent(TicketVerifiers::selectConfiguration);
         TicketVerifiers all = new TicketVerifiers();
-        TokenBucket headerTokens =
-                new TokenBucket(HEADER_TOKENS_PER_SECOND, HEADER_TOKENS_BURST, clock.nanoTime());
+        // A Kafka client sends a token for each connection, but gRPC and HTTP one for each call.
+        TicketBudget headerTokens = new TicketBudget(clock.nanoTime());
+        TicketBudget saslTokens = new TicketBudget(clock.nanoTime());
         for (ListenerSecurity listener : listeners.all()) {
             if (listener.logins().sasl().kerberos().isEmpty()) {
                 continue;
@@ -83,6 +75,7 @@ public final class TicketVerifiers {
                             defaultRealm(),
                             isHttp,
                             headerTokens,
+                            saslTokens,
                             clock);
             all.byListener.put(listener, verifier);
             if (!isHttp

@@ -43,6 +43,7 @@ public record AuthorizationHeader(ClientAuthenticator authenticator) {
             return Optional.of(
                     authenticator.byTicket(
                             ticket(header),
+                            address.get(),
                             pauses,
                             token -> reply.accept(CallHeaders.NEGOTIATE + token)));
         }

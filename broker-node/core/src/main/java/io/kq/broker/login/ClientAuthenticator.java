@@ -202,10 +202,12 @@ public final class ClientAuthenticator {
     }
 
     /** A client that sent a Kerberos token in a header. Requires {@link #acceptsTickets}. */
-    Identity byTicket(byte[] token, @Nullable LoginPauses pauses, Consumer<String> reply)
+    Identity byTicket(
+            byte[] token, String address, @Nullable LoginPauses pauses, Consumer<String> reply)
             throws AuthenticationException {
         try {
-            TicketVerifier.Accepted accepted = paced(() -> tickets().accept(token), pauses);
+            TicketVerifier.Accepted accepted =
+                    paced(() -> tickets().accept(token, address), pauses);
             Identity identity = byVerifiedPrincipal(accepted.principal());
             accepted.reply().ifPresent(reply);
             return identity;
@@ -244,7 +246,9 @@ public final class ClientAuthenticator {
             pauses.succeeded();
             return verified;
         } catch (RejectedException rejection) {
-            pauses.failed(clock.nanoTime());
+            if (rejection.code() != ErrorCode.QUOTA_EXCEEDED) {
+                pauses.failed(clock.nanoTime());
+            }
             throw rejection;
         }
     }

@@ -28,7 +28,7 @@ class KeytabFileTest {
     @TempDir private Path directory;
 
     /** Has removed entries, and versions of one and of four bytes. */
-    private static byte[] keytab(RandomSource random, List<String> principals) {
+    static byte[] keytab(RandomSource random, List<String> principals) {
         ByteBuffer out = ByteBuffer.allocate(4_096).putShort((short) 0x0502);
         for (String principal : principals) {
             if (random.nextInt(3) == 0) {

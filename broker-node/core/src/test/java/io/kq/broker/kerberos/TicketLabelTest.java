@@ -33,8 +33,12 @@ class TicketLabelTest {
     }
 
     /** RFC 4120, 5.3 and 5.5.1. */
-    private static byte[] token(String host, boolean inSpnego) {
-        byte[] name = der(0x30, number(0, 3), der(0xa1, der(0x30, text("kafka"), text(host))));
+    static byte[] token(String host, boolean inSpnego) {
+        return token(
+                der(0x30, number(0, 3), der(0xa1, der(0x30, text("kafka"), text(host)))), inSpnego);
+    }
+
+    private static byte[] token(byte[] name, boolean inSpnego) {
         byte[] encrypted = der(0x30, number(0, 18), number(1, 300), der(0xa2, new byte[130]));
         byte[] ticket =
                 der(
@@ -55,8 +59,15 @@ class TicketLabelTest {
     void readsTheServiceAndTheKeyVersion() {
         assertThat(TicketLabel.of(token("a", false))).contains(new TicketLabel("kafka/a@R", 300));
         assertThat(TicketLabel.of(token("a\nb", true)))
-                .contains(new TicketLabel("kafka/a?b@R", 300));
+                .contains(new TicketLabel("kafka/a\nb@R", 300));
         assertThat(TicketLabel.of("NTLMSSP".getBytes(UTF_8))).isEmpty();
+    }
+
+    @Test
+    void skipsNothingThatTheJdkCouldTakeForTheName() {
+        byte[] other = der(0xe1, der(0x30, text("other")));
+        byte[] name = der(0x30, number(0, 3), other, der(0xa1, der(0x30, text("kafka"))));
+        assertThat(TicketLabel.of(token(name, false))).isEmpty();
     }
 
     @Test
@@ -65,7 +76,11 @@ class TicketLabelTest {
             RandomSource random = RandomSource.seeded(seed);
             byte[] token = token("h".repeat(random.nextInt(300)), seed % 2 == 0);
             token[random.nextInt(100)] = (byte) random.nextLong();
-            assertThat(TicketLabel.of(token).map(TicketLabel::service).orElse(""))
+            assertThat(
+                            TicketLabel.of(token)
+                                    .map(TicketLabel::service)
+                                    .map(TicketLabel::printable)
+                                    .orElse(""))
                     .as("seed %d", seed)
                     .matches("\\P{Cntrl}{0,255}");
         }

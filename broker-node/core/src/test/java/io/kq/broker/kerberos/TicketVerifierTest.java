@@ -8,46 +8,94 @@ import io.kq.broker.listener.KerberosRules;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
-import io.kq.runtime.TokenBucket;
+import io.kq.runtime.RandomSource;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What needs no KDC. The rest is in {@code KerberosIT}. */
 class TicketVerifierTest {
 
     private final Clock clock = Clock.system();
-    private final TokenBucket headerTokens =
-            new TokenBucket(1, Duration.ofSeconds(1), clock.nanoTime());
-    private final TicketVerifier verifier =
-            new TicketVerifier(
-                    new KerberosRules(
-                            Path.of("absent"),
-                            "kafka",
-                            Optional.empty(),
-                            KerberosNames.parse("DEFAULT")),
-                    "R",
-                    false,
-                    headerTokens,
-                    clock);
+    private final TicketBudget budget = new TicketBudget(clock.nanoTime());
 
-    @Test
-    void withoutKeysClientsRetryAndUseUpNoBudget() {
-        assertThatThrownBy(() -> verifier.accept(new byte[1]))
-                .isInstanceOfSatisfying(
-                        RejectedException.class,
-                        failed -> assertThat(failed.code().isRetriable()).isTrue())
-                .hasMessageContaining("no key of the service kafka");
-        assertThat(headerTokens.isFull(clock.nanoTime())).isTrue();
+    @TempDir private Path directory;
+
+    private TicketVerifier verifier(String principal) throws IOException {
+        Path keytab =
+                Files.write(
+                        directory.resolve("keytab"),
+                        KeytabFileTest.keytab(RandomSource.seeded(1), List.of(principal)));
+        KerberosRules rules =
+                new KerberosRules(
+                        keytab, "kafka", Optional.empty(), KerberosNames.parse("DEFAULT"));
+        TicketVerifier verifier = new TicketVerifier(rules, "R", false, budget, budget, clock);
+        verifier.keys().refresh();
+        return verifier;
+    }
+
+    private static void assertRefused(
+            TicketVerifier verifier, String host, ErrorCode code, String reason) {
+        byte[] token = TicketLabelTest.token(host, false);
+        for (ThrowingCallable login :
+                List.<ThrowingCallable>of(
+                        () -> verifier.accept(token, "busy"),
+                        () -> verifier.startSasl(token, "busy"))) {
+            assertThatThrownBy(login)
+                    .isInstanceOfSatisfying(
+                            RejectedException.class,
+                            failed -> assertThat(failed.code()).isEqualTo(code))
+                    .hasMessageContaining(reason);
+        }
     }
 
     @Test
-    void headerTokensAboveTheLimitAreRefusedUnverified() {
-        headerTokens.take(10_000, clock.nanoTime());
-        assertThatThrownBy(() -> verifier.accept(new byte[1]))
-                .isInstanceOfSatisfying(
-                        RejectedException.class,
-                        failed -> assertThat(failed.code()).isEqualTo(ErrorCode.QUOTA_EXCEEDED));
+    void withoutKeysClientsRetry() throws IOException {
+        assertRefused(
+                verifier("other/a@R"), "a", ErrorCode.TOKEN_EXPIRED, "no key of the service kafka");
+    }
+
+    @Test
+    void onlyTheExactServiceGetsAsFarAsTheBudget() throws IOException {
+        TicketVerifier verifier = verifier("kafka/a@R");
+        for (int i = 0; i < 100_000; i++) {
+            budget.charge("busy", true, clock.nanoTime() + 60_000_000_000L);
+        }
+        assertRefused(verifier, "a", ErrorCode.QUOTA_EXCEEDED, "Too many");
+        for (String host : List.of("b", "A", "a@R", "a".repeat(60_000))) {
+            assertRefused(verifier, host, ErrorCode.UNAUTHENTICATED, "no key of that service");
+        }
+    }
+
+    @Test
+    void aBusyAddressLeavesTheOthersTheirShare() {
+        TicketBudget fresh = new TicketBudget(0);
+        assertThat(admitted(fresh, i -> "busy", true)).isBetween(10_400, 10_402);
+        assertThat(admitted(fresh, i -> "quiet", true)).isBetween(400, 401);
+    }
+
+    @Test
+    void manyAddressesAreLimitedTogetherAndRejectedTokensLeaveTheReserve() {
+        TicketBudget fresh = new TicketBudget(0);
+        assertThat(admitted(fresh, i -> "stranger" + i % 50, false)).isBetween(30_000, 30_100);
+        assertThat(admitted(fresh, i -> "user" + i, true)).isBetween(10_000, 10_001);
+    }
+
+    private static int admitted(
+            TicketBudget budget, IntFunction<String> address, boolean isAccepted) {
+        int count = 0;
+        for (int i = 0; i < 50_000; i++) {
+            if (budget.waitNanos(address.apply(i), 0) == 0) {
+                budget.charge(address.apply(i), isAccepted, 0);
+                count++;
+            }
+        }
+        return count;
     }
 }

@@ -15,35 +15,37 @@ import org.jspecify.annotations.Nullable;
 final class KerberosExchange implements SaslExchange {
 
     private final ClientAuthenticator authenticator;
-    private final TicketVerifier tickets;
+    private final String address;
 
     /** Null until the first message, which has the ticket. */
     private @Nullable SaslServer server;
 
-    KerberosExchange(ClientAuthenticator authenticator) {
+    KerberosExchange(ClientAuthenticator authenticator, String address) {
         this.authenticator = authenticator;
-        this.tickets = authenticator.tickets();
+        this.address = address;
     }
 
     @Override
     public Step evaluate(byte[] message) throws AuthenticationException {
-        boolean hasTicket = server == null;
+        if (server == null) {
+            try {
+                TicketVerifier.SaslStart start =
+                        authenticator.tickets().startSasl(message, address);
+                server = start.server();
+                return new Step(start.challenge().array(), Optional.empty());
+            } catch (RejectedException rejection) {
+                throw new AuthenticationException(Means.TICKET, rejection);
+            }
+        }
         byte[] challenge;
         try {
-            if (server == null) {
-                server = tickets.newSaslServer();
-            }
             challenge = Objects.requireNonNullElse(server.evaluateResponse(message), new byte[0]);
-        } catch (RejectedException noKeys) {
-            throw new AuthenticationException(Means.TICKET, noKeys);
         } catch (SaslException | RuntimeException failure) {
             // The JDK's parsers throw unchecked exceptions for some malformed tokens.
-            throw hasTicket
-                    ? new AuthenticationException(Means.TICKET, tickets.rejection(failure, message))
-                    : new AuthenticationException(
-                            Means.TICKET,
-                            "The SASL/GSSAPI message after the ticket is invalid, or asks for a"
-                                    + " security layer.");
+            throw new AuthenticationException(
+                    Means.TICKET,
+                    "The SASL/GSSAPI message after the ticket is invalid, or asks for a"
+                            + " security layer.");
         }
         return server.isComplete()
                 ? Step.success(authenticator.byVerifiedPrincipal(server.getAuthorizationID()))

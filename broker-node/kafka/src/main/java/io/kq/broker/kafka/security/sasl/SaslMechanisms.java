@@ -19,7 +19,7 @@ record SaslMechanisms(ClientAuthenticator authenticator) {
     SaslExchange start(String name, LoginPauses pauses, String address) {
         return switch (SaslMechanism.named(name).orElseThrow()) {
             case OAUTHBEARER -> new BearerExchange(authenticator, pauses);
-            case GSSAPI -> new KerberosExchange(authenticator);
+            case GSSAPI -> new KerberosExchange(authenticator, address);
             case PLAIN -> new PlainExchange(authenticator, pauses, address);
             case SCRAM_SHA_256, SCRAM_SHA_512 ->
                     new ScramExchange(authenticator, ScramMechanism.named(name).orElseThrow());
