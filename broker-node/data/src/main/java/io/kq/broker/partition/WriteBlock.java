@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stops a partition's writes while the object store has later uploads than the metadata, because
- * new records would get their offsets. Any thread.
+ * Rejects a partition's writes while the object store has uploads that the metadata does not know,
+ * for example after the disks were restored from a snapshot. New records would otherwise reuse the
+ * offsets of the uploaded ones. Any thread may call it.
  */
 final class WriteBlock {
     private final PartitionTier tier;
@@ -20,7 +21,14 @@ final class WriteBlock {
         this.tier = tier;
     }
 
-    /** {@code laterUploads} describes what the store has; empty ends the block. */
+    /**
+     * Sets or clears the block.
+     *
+     * @param generation identifies the topic's set of objects that was compared, which is new each
+     *     time tiering is turned on
+     * @param laterUploads describes the unknown uploads, for the error message; empty clears the
+     *     block
+     */
     void update(long generation, Optional<String> laterUploads) {
         cause = laterUploads.map(reason -> new Cause(generation, reason)).orElse(null);
     }
@@ -29,7 +37,10 @@ final class WriteBlock {
         return cause != null;
     }
 
-    /** Throws NOT_READY until the tier that has the later uploads ends. */
+    /**
+     * Throws NOT_READY if writes are blocked. A block no longer applies once the metadata has
+     * stopped pointing to the set of objects for which it was set.
+     */
     void check(TopicPartition name) {
         Cause found = cause;
         if (found != null
