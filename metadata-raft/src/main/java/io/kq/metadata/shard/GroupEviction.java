@@ -30,11 +30,17 @@ public final class GroupEviction {
         }
     }
 
-    private record Candidate(GroupImage image, long lastUsedMillis) {}
+    /**
+     * @param isRetained whether the retention time of one of its commits has yet to pass
+     */
+    private record Candidate(GroupImage image, boolean isRetained, long lastUsedMillis) {}
 
     private GroupEviction() {}
 
-    /** The ids of the groups to evict, longest idle first. */
+    /**
+     * The ids of the groups to evict, longest idle first. Those within a commit's retention time
+     * come last. They are not exempt, or one client could fill the shard for good.
+     */
     public static List<String> choose(ShardImage shard, Amounts limits, long nowMillis) {
         Amounts excess =
                 new Amounts(shard.offsetBytes(), shard.groupBytes(), shard.groups().size())
@@ -61,9 +67,21 @@ public final class GroupEviction {
     private static List<Candidate> candidates(ShardImage shard, long nowMillis) {
         return shard.groups().values().stream()
                 .filter(image -> image.isAbandoned(IDLE_MIN, nowMillis))
-                .map(image -> new Candidate(image, image.lastUsedMillis()))
-                .sorted(Comparator.comparingLong(Candidate::lastUsedMillis))
+                .map(
+                        image ->
+                                new Candidate(
+                                        image,
+                                        isRetained(image, nowMillis),
+                                        image.lastUsedMillis()))
+                .sorted(
+                        Comparator.comparing(Candidate::isRetained)
+                                .thenComparingLong(Candidate::lastUsedMillis))
                 .toList();
+    }
+
+    private static boolean isRetained(GroupImage image, long nowMillis) {
+        return image.offsets().values().stream()
+                .anyMatch(offset -> offset.keptUntilMillis() > nowMillis);
     }
 
     private static boolean relieves(Amounts freed, Amounts excess) {

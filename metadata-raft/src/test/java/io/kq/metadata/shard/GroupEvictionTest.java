@@ -98,6 +98,33 @@ class GroupEvictionTest {
         assertThat(evictedCount).isPositive();
     }
 
+    @Test
+    void evictsGroupsWithinTheRetentionTimeOfACommitLast() {
+        ShardImage shard =
+                ShardImage.EMPTY.with(
+                        List.of(
+                                commit("retained", 0, 5 * WEEK, 5 * WEEK + 1),
+                                commit("retained", 1, 5 * WEEK, 0),
+                                commit("retained-newer", 0, 4 * WEEK, Long.MAX_VALUE),
+                                commit("lapsed", 0, 3 * WEEK, 3 * WEEK),
+                                commit("plain", 0, 2 * WEEK, 0)));
+        long ample = 1L << 40;
+
+        assertThat(GroupEviction.choose(shard, new Amounts(ample, ample, 3), NOW))
+                .containsExactly("lapsed", "plain");
+        assertThat(GroupEviction.choose(shard, new Amounts(ample, ample, 1), NOW))
+                .containsExactly("lapsed", "plain", "retained", "retained-newer");
+    }
+
+    private static ShardRecord commit(
+            String groupId, int partition, long ageMillis, long retentionMillis) {
+        return new OffsetsCommitted(
+                groupId,
+                Map.of(
+                        new TopicIdPartition(new UUID(0, 1), partition),
+                        new CommittedOffset(1, -1, "", NOW - ageMillis).keptFor(retentionMillis)));
+    }
+
     private static int check(long seed) {
         RandomSource random = RandomSource.seeded(seed);
         Sample sample = Sample.of(random);
