@@ -208,7 +208,9 @@ final class Normalizer {
         json.addProperty("valid", batch.isValid());
         json.addProperty("leaderEpoch", batch.partitionLeaderEpoch());
         json.addProperty("codec", batch.compressionType().name);
-        json.addProperty("time", batch.timestampType() + " " + time(batch.maxTimestamp()));
+        json.addProperty(
+                batch.isControlBatch() ? "markerTime" : "time",
+                batch.timestampType() + " " + time(batch.maxTimestamp()));
         batch.deleteHorizonMs().ifPresent(horizon -> json.addProperty("horizon", time(horizon)));
         if (batch.hasProducerId()) {
             json.addProperty("producer", producer(batch.producerId()));

@@ -13,6 +13,7 @@ final class OffsetScript {
     private final Topic a;
     private final Topic b;
     private final Topic missing;
+    private final PendingCommits pending;
     private Producer producer;
 
     OffsetScript(Session session) {
@@ -21,6 +22,7 @@ final class OffsetScript {
         this.a = Topic.shared(session, "a");
         this.b = Topic.shared(session, "b");
         this.missing = Topic.missing(session);
+        this.pending = new PendingCommits(a);
     }
 
     void run() {
@@ -36,8 +38,9 @@ final class OffsetScript {
         }
         if (producer != null && producer.isOpen()) {
             producer.end("with offsets", session.chance(50));
+            pending.clear();
         }
-        offsets.fetch("at the end", List.of(a, b));
+        fetch("at the end", List.of(a, b));
         if (session.chance(20)) {
             useEmptyGroupId();
         }
@@ -60,14 +63,19 @@ final class OffsetScript {
 
     private void commit(String situation, OffsetCommitRequestTopic... topics) {
         int version = session.version(ApiKeys.OFFSET_COMMIT);
-        session.call(
-                situation,
-                Offsets.commitRequest(offsets.outsider(), version, List.of(topics)),
-                version);
+        pending.onCommit(
+                session.call(
+                        situation,
+                        Offsets.commitRequest(offsets.outsider(), version, List.of(topics)),
+                        version));
     }
 
     private void commitToA(String situation, OffsetCommitRequestPartition... partitions) {
         commit(situation, Offsets.topic(a, List.of(partitions)));
+    }
+
+    private void commitAs(String situation, Offsets.Sender sender) {
+        pending.onCommit(offsets.commit(situation, sender, a, 0));
     }
 
     private void commitUnusual() {
@@ -108,27 +116,18 @@ final class OffsetScript {
                                                         .repeat(session.between(4096, 4097)))),
                 () -> commitToA("of no partition"),
                 () -> commit("of no topic"),
-                () ->
-                        offsets.commit(
-                                "with a generation", outsider.inEpoch(session.between(0, 1)), a, 0),
-                () -> offsets.commit("with a member id", outsider.as("nobody", null), a, 0),
-                () ->
-                        offsets.commit(
-                                "as a former member",
-                                outsider.as("nobody", null).inEpoch(3),
-                                a,
-                                0));
+                () -> commitAs("with a generation", outsider.inEpoch(session.between(0, 1))),
+                () -> commitAs("with a member id", outsider.as("nobody", null)),
+                () -> commitAs("as a former member", outsider.as("nobody", null).inEpoch(3)));
     }
 
     private void fetch() {
         session.runOneOf(
-                () -> offsets.fetch("outside a group", List.of(a, b)),
-                () -> offsets.fetch("outside a group", List.of(a)),
-                () -> offsets.fetch("of a missing topic", List.of(b, missing)),
-                () ->
-                        offsets.fetch(
-                                "of a missing partition", List.of(new Topic(b.name(), b.id(), 4))),
-                () -> offsets.fetch("of no topic", List.of()),
+                () -> fetch("outside a group", List.of(a, b)),
+                () -> fetch("outside a group", List.of(a)),
+                () -> fetch("of a missing topic", List.of(b, missing)),
+                () -> fetch("of a missing partition", List.of(new Topic(b.name(), b.id(), 4))),
+                () -> fetch("of no topic", List.of()),
                 () ->
                         session.call(
                                 "as a former member",
@@ -139,29 +138,39 @@ final class OffsetScript {
                                 9));
     }
 
+    private void fetch(String situation, List<Topic> topics) {
+        pending.label(offsets.fetch(situation, topics));
+    }
+
     private void transact() {
         if (producer == null) {
             producer = Producer.transactional(session, "producer", 60_000);
         }
         if (producer.isOpen() && session.chance(60)) {
             producer.end("with offsets", session.chance(60));
+            pending.clear();
         } else {
+            int partition = session.between(0, 3);
             producer.commitOffset(
-                    "outside a group",
-                    offsets.outsider(),
-                    a,
-                    session.between(0, 3),
-                    session.between(0, 999));
+                    "outside a group", offsets.outsider(), a, partition, session.between(0, 999));
+            pending.add(partition);
         }
     }
 
     private void administer() {
         String when = producer != null && producer.isOpen() ? " during a transaction" : "";
         session.runOneOf(
-                () -> offsets.delete("outside a group" + when, a, session.between(0, 3)),
+                () -> {
+                    int partition = session.between(0, 3);
+                    offsets.delete("outside a group" + when, a, partition);
+                    pending.remove(partition);
+                },
                 () -> offsets.delete("of a missing topic", missing, 0),
                 () -> offsets.delete("of a missing partition", b, 3),
-                () -> offsets.deleteGroup("without members" + when),
+                () -> {
+                    offsets.deleteGroup("without members" + when);
+                    pending.clear();
+                },
                 () -> offsets.describeClassic("without members"),
                 () -> session.record("without members", offsets.describeConsumer()),
                 () -> offsets.list("without members"));

@@ -1,5 +1,6 @@
 package io.kq.broker.kafka.differential;
 
+import com.google.gson.JsonObject;
 import io.kq.kafka.shaded.common.message.ConsumerGroupDescribeRequestData;
 import io.kq.kafka.shaded.common.message.DeleteGroupsRequestData;
 import io.kq.kafka.shaded.common.message.DescribeGroupsRequestData;
@@ -68,8 +69,8 @@ record Offsets(Session session, String group) {
                 .setTopics(topics);
     }
 
-    void commit(String situation, Sender sender, int version, Topic topic, int partition) {
-        session.call(
+    Exchange commit(String situation, Sender sender, int version, Topic topic, int partition) {
+        return session.call(
                 situation,
                 commitRequest(
                         sender,
@@ -78,8 +79,8 @@ record Offsets(Session session, String group) {
                 version);
     }
 
-    void commit(String situation, Sender sender, Topic topic, int partition) {
-        commit(situation, sender, session.version(ApiKeys.OFFSET_COMMIT), topic, partition);
+    Exchange commit(String situation, Sender sender, Topic topic, int partition) {
+        return commit(situation, sender, session.version(ApiKeys.OFFSET_COMMIT), topic, partition);
     }
 
     /**
@@ -134,15 +135,17 @@ record Offsets(Session session, String group) {
         return IntStream.range(0, topic.partitions()).boxed().toList();
     }
 
-    /** Fetches these topics, or all. */
-    void fetch(String situation, List<Topic> topics) {
+    /** Fetches these topics, or all, and returns the step's response. */
+    JsonObject fetch(String situation, List<Topic> topics) {
         int version = session.version(ApiKeys.OFFSET_FETCH);
         boolean all = session.chance(30) && version >= 2;
         boolean stable = session.chance(50) && version >= 7;
-        session.call(
-                situation,
-                fetchRequest(outsider(), version, all ? null : topics).setRequireStable(stable),
-                version);
+        return session.record(
+                situation + (all ? ", all" : "") + (stable ? ", stable" : ""),
+                session.send(
+                        fetchRequest(outsider(), version, all ? null : topics)
+                                .setRequireStable(stable),
+                        version));
     }
 
     boolean hasOffset(Topic topic) {
