@@ -87,10 +87,13 @@ final class NodeShares {
         return admin.changes().submit(asNode(clock), admin.changes().newRequestId(), change);
     }
 
-    /** An empty change writes nothing, and controllers of earlier releases respond to it too. */
+    /**
+     * An empty change commits a no-op, which a deposed controller cannot. Controllers of earlier
+     * releases respond to it too.
+     */
     private static CompletableFuture<Long> controllerIndex(AdminOperations admin, Clock clock) {
         AlterBrokerConfigs nothing =
-                new AlterBrokerConfigs(BrokerConfigChanged.ALL, Map.of(), true);
+                new AlterBrokerConfigs(BrokerConfigChanged.ALL, Map.of(), false);
         return admin.changes()
                 .submit(asNode(clock), admin.changes().newRequestId(), nothing)
                 .thenApply(Applied::version);

@@ -132,6 +132,12 @@ public final class ConfigDecisions {
      */
     public static Decision<Integer> alter(AlterBrokerConfigs operation, MetadataImage image) {
         int id = operation.brokerId();
+        // Nodes use this to learn the latest index. A deposed controller cannot commit the record.
+        if (id == BrokerConfigChanged.ALL
+                && operation.changes().isEmpty()
+                && !operation.validateOnly()) {
+            return Decision.of(List.of(new MetadataRecord.NoOp()), id);
+        }
         if (id != BrokerConfigChanged.ALL) {
             DrainDecisions.require(id, image);
         } else {

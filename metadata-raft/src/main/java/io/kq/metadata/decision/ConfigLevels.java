@@ -1,6 +1,7 @@
 package io.kq.metadata.decision;
 
 import io.kq.metadata.image.BackupSettings;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.MessageLimits;
@@ -99,6 +100,9 @@ final class ConfigLevels {
         }
         if (key.equals(TopicConfig.MAX_DECOMPRESSED_MESSAGE_BYTES.key())) {
             Capability.DYNAMIC_DECOMPRESSION_LIMIT.require(image.cluster().metadataVersion(), key);
+        }
+        if (key.equals(JobHoldSettings.STRICT)) {
+            Capability.RECORDED_JOB_HOLDS.require(image.cluster().metadataVersion(), key);
         }
         if (key.startsWith("topic.policy.")) {
             Capability.TOPIC_POLICY.require(image.cluster().metadataVersion(), key);

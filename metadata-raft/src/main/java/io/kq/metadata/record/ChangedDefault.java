@@ -33,10 +33,8 @@ public enum ChangedDefault {
             FeatureLevel.METADATA_0_6,
             "`segment.ms` and `max.compaction.lag.ms` count by record timestamps, and a quiet"
                     + " topic's active segment is left uncompacted, as in Kafka."),
-    STRICT_JOB_HOLDS(
-            FeatureLevel.METADATA_0_6,
-            "A held job stays beyond the hold and `retention.bytes`, unless it has become a dead"
-                    + " letter."),
+    /** The default of {@code group.share.retention.strict.enable}. */
+    STRICT_JOB_HOLDS(FeatureLevel.METADATA_0_6, ""),
     OWN_PRODUCER_IDS(
             FeatureLevel.METADATA_0_6,
             "A retry under a producer id that Kafka has issued must have the original's"

@@ -177,4 +177,13 @@ class ConfigDecisionsTest {
 
         assertThat(ConfigDecisions.alter(set("retention.ms", "7"), old).records()).hasSize(1);
     }
+
+    @Test
+    void anEmptyChangeForAllBrokersNeedsACommit() {
+        AlterBrokerConfigs empty =
+                new AlterBrokerConfigs(MetadataRecord.BrokerConfigChanged.ALL, Map.of(), false);
+
+        assertThat(ConfigDecisions.alter(empty, image).records())
+                .containsExactly(new MetadataRecord.NoOp());
+    }
 }

@@ -22,13 +22,18 @@ import java.util.stream.Collectors;
  * @param groups the share groups with delays that read the topic
  * @param released by partition, how far an operator has given up the jobs that no group claims
  * @param skipped see {@link #skippedEnd}
+ * @param strict whether a strict policy has applied, which then applies in every cluster
+ * @param copied whether the topic is a copy, so that {@code holdMillis} applies whatever the node
+ *     setting is
  */
 public record JobHolders(
         String origin,
         long holdMillis,
         List<String> groups,
         Map<Integer, Release> released,
-        Map<Integer, Long> skipped) {
+        Map<Integer, Long> skipped,
+        boolean strict,
+        boolean copied) {
 
     /** The value with which an operator gives up the unclaimed jobs. It is not stored. */
     public static final String RELEASED = "none";
@@ -38,6 +43,8 @@ public record JobHolders(
     private static final String GROUP = "group=";
     private static final String RELEASES = "released=";
     private static final String SKIPS = "skipped=";
+    private static final String STRICT = "strict=true";
+    private static final String COPIED = "copied=true";
 
     /** The origin of a value that only adds its skipped offsets to the stored one. */
     private static final String ANY_ORIGIN = "any";
@@ -84,7 +91,9 @@ public record JobHolders(
                         0,
                         List.of(),
                         Map.of(),
-                        Map.of(partition % SKIPS_MAX, endOffset))
+                        Map.of(partition % SKIPS_MAX, endOffset),
+                        false,
+                        false)
                 .format();
     }
 
@@ -125,7 +134,7 @@ public record JobHolders(
                     String[] numbers = entry.split(":", -1);
                     skipped.put(Integer.parseInt(numbers[0]), Long.parseLong(numbers[1]));
                 }
-            } else {
+            } else if (!parts[i].equals(STRICT) && !parts[i].equals(COPIED)) {
                 require(parts[i].matches(GROUP + ".+"));
                 groups.add(URLDecoder.decode(parts[i].substring(GROUP.length()), UTF_8));
             }
@@ -136,7 +145,9 @@ public record JobHolders(
                         Long.parseLong(parts[1].substring(HOLD.length())),
                         groups,
                         released,
-                        skipped));
+                        skipped,
+                        List.of(parts).contains(STRICT),
+                        List.of(parts).contains(COPIED)));
     }
 
     private static void require(boolean valid) {
@@ -148,7 +159,7 @@ public record JobHolders(
 
     /**
      * The value to store when {@code next} replaces {@code stored}. Nodes write concurrently, so it
-     * keeps the releases and skipped offsets that the writer had not seen.
+     * keeps the releases, skipped offsets and flags that the writer had not seen.
      */
     public static String merge(String stored, String next) {
         JobHolders before = parse(stored).orElse(null);
@@ -162,7 +173,15 @@ public record JobHolders(
         Map<Integer, Long> skips = new TreeMap<>(before.skipped);
         after.skipped.forEach((partition, end) -> skips.merge(partition, end, Math::max));
         JobHolders base = onlySkips ? before : after;
-        return new JobHolders(base.origin, base.holdMillis, base.groups, both, skips).format();
+        return new JobHolders(
+                        base.origin,
+                        base.holdMillis,
+                        base.groups,
+                        both,
+                        skips,
+                        before.strict || after.strict,
+                        before.copied || after.copied)
+                .format();
     }
 
     /** The stored form. A group id can have any character, so it is URL-encoded. */
@@ -186,6 +205,12 @@ public record JobHolders(
                     skipped.entrySet().stream()
                             .map(at -> at.getKey() + ":" + at.getValue())
                             .collect(Collectors.joining("/", SKIPS, "")));
+        }
+        if (strict) {
+            parts.add(STRICT);
+        }
+        if (copied) {
+            parts.add(COPIED);
         }
         return String.join(",", parts);
     }

@@ -218,6 +218,7 @@ public final class KeyCatalog {
                     DiskKeys.STALL_TIMEOUT,
                     DiskKeys.SLOW_DEMOTION,
                     ShareGroupKeys.RETENTION_HOLD,
+                    ShareGroupKeys.STRICT_RETENTION,
                     NodeKeys.LOGGING_LEVEL);
 
     /** All settings, in the order of the reference. */

@@ -1,8 +1,10 @@
 package io.kq.broker.config;
 
 import io.kq.broker.share.QueueHolds;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.metadata.record.FeatureLevel;
 import java.util.List;
 import java.util.Optional;
@@ -113,9 +115,8 @@ public final class ShareGroupKeys {
                                 + " of share groups that set `share.delivery.delay.ms`, and all"
                                 + " records after them. Compaction waits as long. After that, and"
                                 + " at `retention.bytes`, the jobs become dead letters. Where that"
-                                + " is not possible, a cluster that was bootstrapped with 0.6.0 or"
-                                + " later keeps them, and rejects writes at `retention.bytes`. With"
-                                + " -1 they are removed like other records.")
+                                + " is not possible, see `group.share.retention.strict.enable`."
+                                + " With -1 they are removed like other records.")
                     .defaultSince(
                             FeatureLevel.METADATA_0_5,
                             Long.toString(QueueHolds.DEFAULT_MILLIS),
@@ -125,6 +126,23 @@ public final class ShareGroupKeys {
                                     "[Keeps delayed"
                                         + " jobs](../develop/queues.md#retention-of-delayed-jobs)"
                                         + " beyond their topic's retention, after step 6"))
+                    .appliedByReader();
+
+    public static final ConfigKey<Boolean> STRICT_RETENTION =
+            ConfigKey.absent(
+                            JobHoldSettings.STRICT,
+                            ConfigType.flag(),
+                            "Whether a held job stays until it is finished or a dead letter. A"
+                                + " partition then rejects writes at `retention.bytes`. A topic"
+                                + " that has recorded jobs under `true` stays strict, and so do its"
+                                + " copies. Set it for all brokers with `kq configs`. Needs"
+                                + " `metadata.version` 10.")
+                    .asClusterWide()
+                    .enabledSince(
+                            ChangedDefault.STRICT_JOB_HOLDS.level(),
+                            "[Never deletes a held"
+                                + " job](../develop/queues.md#retention-of-delayed-jobs), after"
+                                + " step 6. Needs a `group.share.retention.hold.ms` other than -1.")
                     .appliedByReader();
 
     public static final ConfigKey<Integer> MAX_BACKOFF =
@@ -211,6 +229,7 @@ public final class ShareGroupKeys {
                             Stream.<ConfigKey<?>>of(
                                     FAIR_DELIVERY,
                                     RETENTION_HOLD,
+                                    STRICT_RETENTION,
                                     MAX_BACKOFF,
                                     MAX_SIZE,
                                     MAX_SESSIONS,

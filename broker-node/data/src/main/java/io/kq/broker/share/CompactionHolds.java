@@ -41,6 +41,7 @@ final class CompactionHolds {
     // The result of the last completed lookup. Guarded by this.
     private List<Hold> known = List.of(unchecked(0));
     private CompletableFuture<List<Hold>> lookup = completedFuture(known);
+    private boolean lookupIsStrict;
 
     CompactionHolds(
             PartitionLog log,
@@ -74,8 +75,14 @@ final class CompactionHolds {
      * May block on the disk.
      */
     synchronized List<Hold> holds(TopicImage topic, HoldPolicy policy, long highWatermark) {
+        // A lookup under a weaker policy has not looked for unclaimed jobs.
+        boolean outdated = policy.strict() && !lookupIsStrict;
+        if (outdated && !lookup.isDone()) {
+            return List.of(unchecked(0));
+        }
         if (lookup.isDone()) {
-            List<Hold> before = lookup.join();
+            List<Hold> before = outdated ? List.of(unchecked(0)) : lookup.join();
+            lookupIsStrict = policy.strict();
             known = before;
             committedEnd = highWatermark;
             long releasedEnd = releasedEnd(topic, policy);
@@ -134,7 +141,7 @@ final class CompactionHolds {
         if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(0L);
         }
-        return policy.keepsUnclaimed(topic, readers.lookup().image()) && policy.stored().isPresent()
+        return policy.mayHaveUnclaimed(topic, readers.lookup().image())
                 ? unclaimed.firstOffset(
                         releasedEnd, readers.unclaimedEnd(committedEnd), UnclaimedJobs.Scope.ALL)
                 : completedFuture(Hold.NO_RECORD);

@@ -2,9 +2,9 @@ package io.kq.broker.share;
 
 import com.google.re2j.Pattern;
 import io.kq.broker.partition.PartitionLeader;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
-import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorSelection;
@@ -46,8 +46,9 @@ public record HoldPolicy(
             return OFF;
         }
         Optional<JobHolders> stored = JobHolders.parse(storedText(topic));
-        Optional<JobHolders> copied =
-                stored.filter(one -> !one.origin().equals(origin(topic, image)));
+        boolean inherited =
+                stored.filter(one -> !one.origin().equals(origin(topic, image))).isPresent();
+        Optional<JobHolders> copied = stored.filter(one -> inherited || one.copied());
         long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(topic.configs());
         long millis =
                 own != AS_NODE
@@ -57,9 +58,10 @@ public record HoldPolicy(
         return new HoldPolicy(
                 millis,
                 millis != QueueHolds.OFF
-                        && image.cluster().hasDefault(ChangedDefault.STRICT_JOB_HOLDS),
+                        && (JobHoldSettings.isStrict(image)
+                                || stored.filter(JobHolders::strict).isPresent()),
                 stored,
-                copied.isPresent());
+                inherited);
     }
 
     public static String storedText(TopicImage topic) {
@@ -72,6 +74,19 @@ public record HoldPolicy(
      */
     public static String origin(TopicImage topic, MetadataImage image) {
         return topic.id() + "@" + image.cluster().createdAtMillis();
+    }
+
+    /**
+     * Whether the topic may have jobs that it does not record, because they arrived before its
+     * cluster became strict. Only a search of its records finds them.
+     */
+    boolean needsSearch(MetadataImage image) {
+        return strict && stored.isEmpty() && !JobHoldSettings.isStrictByDefault(image);
+    }
+
+    /** Whether every unclaimed job must be found and kept. */
+    boolean mayHaveUnclaimed(TopicImage topic, MetadataImage image) {
+        return (stored.isPresent() || needsSearch(image)) && keepsUnclaimed(topic, image);
     }
 
     /** The share groups that the topic names as its holders. */

@@ -14,7 +14,6 @@ import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Bugs;
 import io.kq.runtime.Clock;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +95,13 @@ final class HoldRecorder {
                 Map.of(
                         TopicConfig.SHARE_RETENTION_HOLDERS.key(),
                         Optional.of(JobHolders.skip(partition, endOffset)));
-        return directory.configure(new AlterTopicConfigs(topic.name(), change, false));
+        // The controller adds a skip only to a stored value.
+        CompletableFuture<Void> held =
+                JobHolders.isHeld(HoldPolicy.storedText(topic))
+                        ? completedFuture(null)
+                        : recordJob(topic.id());
+        return held.thenCompose(
+                stored -> directory.configure(new AlterTopicConfigs(topic.name(), change, false)));
     }
 
     void recordAll() {
@@ -217,19 +222,15 @@ final class HoldRecorder {
                                         .filter(any -> !policy.inherited())
                                         .map(JobHolders::released)
                                         .orElse(Map.of()),
-                                policy.stored().map(JobHolders::skipped).orElse(Map.of()))
+                                policy.stored().map(JobHolders::skipped).orElse(Map.of()),
+                                policy.strict(),
+                                policy.inherited()
+                                        || policy.stored().filter(JobHolders::copied).isPresent())
                         .format();
         if (value.equals(HoldPolicy.storedText(topic))) {
             return Map.of();
         }
 
-        Map<String, Optional<String>> changes = new HashMap<>();
-        changes.put(TopicConfig.SHARE_RETENTION_HOLDERS.key(), Optional.of(value));
-        if (policy.inherited() && policy.millis() > setting) {
-            changes.put(
-                    TopicConfig.SHARE_RETENTION_HOLD_MS.key(),
-                    Optional.of(Long.toString(policy.millis())));
-        }
-        return changes;
+        return Map.of(TopicConfig.SHARE_RETENTION_HOLDERS.key(), Optional.of(value));
     }
 }

@@ -15,6 +15,7 @@ import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
@@ -151,9 +152,7 @@ public final class QueueHolds implements Holder {
         TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
         HoldPolicy policy = topic == null ? HoldPolicy.OFF : policyOf(topic);
         long from =
-                topic != null
-                                && policy.stored().isPresent()
-                                && policy.keepsUnclaimed(topic, metadata.get())
+                topic != null && policy.mayHaveUnclaimed(topic, metadata.get())
                         ? policy.releasedEnd(topic, leader)
                         : offset;
         if (topic == null || from >= offset) {
@@ -224,7 +223,8 @@ public final class QueueHolds implements Holder {
             return true;
         }
         HoldPolicy policy = policyOf(topic);
-        if (policy.strict()) {
+        if (policy.strict()
+                || (policy.millis() != OFF && JobHoldSettings.isStrictByDefault(metadata.get()))) {
             return !BatchValidator.findsDeliveryTime(batch).orElse(true);
         }
 
@@ -279,7 +279,11 @@ public final class QueueHolds implements Holder {
     private long holdMillis(UUID topicId) {
         return metadata.get()
                 .topic(topicId)
-                .filter(topic -> !groups.delaying().isEmpty() || recorder.hasJobs(topic))
+                .filter(
+                        topic ->
+                                !groups.delaying().isEmpty()
+                                        || recorder.hasJobs(topic)
+                                        || policyOf(topic).needsSearch(metadata.get()))
                 .map(topic -> policyOf(topic).millis())
                 .orElse(OFF);
     }

@@ -158,7 +158,7 @@ final class RetentionHolds {
             return completedFuture(leader.reads().logStartOffset());
         }
         long end = readers.unclaimedEnd(expiry.end());
-        boolean hasJobs = recorder.hasJobs(topic);
+        boolean hasJobs = recorder.hasJobs(topic) || policy.needsSearch(readers.lookup().image());
         // Jobs may exist that the topic does not record: earlier releases did not search batches on
         // append, and a restored or mirrored topic may have such records.
         boolean mayHaveJobs =

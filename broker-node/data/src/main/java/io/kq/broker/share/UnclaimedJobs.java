@@ -47,6 +47,7 @@ final class UnclaimedJobs {
     private final Function<Preview.Request, CompletableFuture<Preview>> log;
     private final ShareEnvironment environment;
     private volatile long searchedEnd;
+    private volatile Scope searchedScope = Scope.SAMPLE;
 
     UnclaimedJobs(
             Function<Preview.Request, CompletableFuture<Preview>> log,
@@ -57,6 +58,11 @@ final class UnclaimedJobs {
 
     /** Completes with the first job's offset in {@code [from, end)}, or {@link Hold#NO_RECORD}. */
     CompletableFuture<Long> firstOffset(long from, long end, Scope scope) {
+        // A narrower search has passed over jobs that count now.
+        if (scope == Scope.ALL && searchedScope != Scope.ALL) {
+            searchedEnd = 0;
+        }
+        searchedScope = scope;
         int reads = scope == Scope.SAMPLE ? SAMPLE_READS : Integer.MAX_VALUE;
         return search(Math.max(from, searchedEnd), end, scope, reads, DOWNLOAD_POLLS_MAX)
                 .exceptionallyCompose(

@@ -10,8 +10,10 @@ import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.HoldingGroups.Knowledge;
 import io.kq.broker.share.HoldingGroups.Lookup;
 import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
 import io.kq.protocol.RejectedException;
@@ -98,10 +100,9 @@ class HoldRecorderTest {
         assertThat(HoldPolicy.of(copy, metadata.image(), -1).millis()).isEqualTo(900);
         assertThat(changes(copy, 6 * DAY, group("a", true, CURRENT))).isEmpty();
         assertThat(changes(copy, 8 * DAY, group("a", true, CURRENT)))
-                .containsEntry(HOLDERS, Optional.of(ORIGIN + ",hold.ms=900"));
+                .containsEntry(HOLDERS, Optional.of(ORIGIN + ",hold.ms=900,copied=true"));
         assertThat(changes(copy, 0, group("a", false, CURRENT, copy)))
-                .containsEntry(HOLDERS, Optional.of(ORIGIN + ",hold.ms=900,group=a"))
-                .containsEntry("share.retention.hold.ms", Optional.of("900"));
+                .isEqualTo(holders(ORIGIN + ",hold.ms=900,group=a,copied=true"));
     }
 
     @Test
@@ -128,7 +129,7 @@ class HoldRecorderTest {
         assertThat(JobHolders.parse(skipped).orElseThrow().skippedEnd(129)).isEqualTo(9);
         assertThat(JobHolders.merge("", JobHolders.skip(1, 9))).isEmpty();
         assertThat(changes(topic("origin=other@1,hold.ms=500,skipped=1:9"), 0))
-                .isEqualTo(holders(ORIGIN + ",hold.ms=500,skipped=1:9"));
+                .isEqualTo(holders(ORIGIN + ",hold.ms=500,skipped=1:9,copied=true"));
     }
 
     @ParameterizedTest
@@ -176,7 +177,7 @@ class HoldRecorderTest {
 
         assertThat(HoldPolicy.of(copy, metadata.image(), 500).releasedEnd(copy, 0, epoch -> 20))
                 .isZero();
-        assertThat(changes(copy, 0)).isEqualTo(holders(ORIGIN + ",hold.ms=500"));
+        assertThat(changes(copy, 0)).isEqualTo(holders(ORIGIN + ",hold.ms=500,copied=true"));
     }
 
     @Test
@@ -191,5 +192,35 @@ class HoldRecorderTest {
         assertThatThrownBy(
                         () -> TopicConfig.checkAll(Map.of(HOLDERS, ORIGIN + ",hold.ms=1,group=%")))
                 .isInstanceOf(RejectedException.class);
+    }
+
+    @Test
+    void theHoldOfACopyNeedsNoOtherConfig() {
+        TopicImage copy = topic(ORIGIN + ",hold.ms=900,copied=true");
+
+        assertThat(HoldPolicy.of(copy, metadata.image(), -1).millis()).isEqualTo(900);
+        assertThat(changes(copy, 0)).isEmpty();
+    }
+
+    @Test
+    void anOlderClusterRecordsThatItHasBecomeStrict() {
+        TopicImage topic = topic(ORIGIN + ",hold.ms=500");
+        assertThat(HoldPolicy.of(topic, metadata.image(), 500).strict()).isFalse();
+
+        metadata.apply(
+                new BrokerConfigChanged(
+                        BrokerConfigChanged.ALL, JobHoldSettings.STRICT, Optional.of("true")));
+
+        assertThat(changes(topic, 0)).isEqualTo(holders(ORIGIN + ",hold.ms=500,strict=true"));
+    }
+
+    @Test
+    void aCopyStaysStrictInAClusterThatIsNot() {
+        TopicImage copy = topic("origin=other@1,hold.ms=500,strict=true");
+        String adopted = ORIGIN + ",hold.ms=500,strict=true,copied=true";
+
+        assertThat(HoldPolicy.of(copy, metadata.image(), -1).strict()).isTrue();
+        assertThat(changes(copy, 0)).isEqualTo(holders(adopted));
+        assertThat(JobHolders.merge(adopted, ORIGIN + ",hold.ms=500")).isEqualTo(adopted);
     }
 }

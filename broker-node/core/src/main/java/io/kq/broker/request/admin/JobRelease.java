@@ -213,7 +213,9 @@ public final class JobRelease implements GroupAdmin.Holds {
                                                 before.holdMillis(),
                                                 groups,
                                                 at,
-                                                before.skipped())
+                                                before.skipped(),
+                                                before.strict(),
+                                                before.copied() || !origin.equals(before.origin()))
                                         .format())
                 .thenApply(value -> Optional.of(requireShort(value, topic.name())));
     }

@@ -10,7 +10,9 @@ import io.kq.broker.doubles.HandMadeMetadata;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.QueueHolds;
 import io.kq.broker.statelog.StateLog;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
 import io.kq.protocol.DeliveryTime;
@@ -87,6 +89,22 @@ class StaleMetadataHoldsTest {
 
         recordHold();
         leader.reads().holds().prepare(leader).join();
+    }
+
+    @Test
+    void anOlderClusterThatBecomesStrictFindsTheJobsThatItHasNotRecorded() {
+        metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_5));
+        append(List.of());
+        append(List.of(new BatchRecord.Header(DeliveryTime.HEADER, DeliveryTime.format(1))));
+        append(List.of());
+        eventually("compaction past the job", () -> compactableEnd() == 3);
+
+        metadata.apply(
+                new BrokerConfigChanged(
+                        BrokerConfigChanged.ALL, JobHoldSettings.STRICT, Optional.of("true")));
+
+        assertThat(compactableEnd()).isLessThanOrEqualTo(1);
+        eventually("compaction up to the job", () -> compactableEnd() == 1);
     }
 
     private void recordHold() {

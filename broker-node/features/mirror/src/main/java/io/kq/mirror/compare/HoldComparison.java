@@ -3,6 +3,7 @@ package io.kq.mirror.compare;
 import io.kq.broker.config.GroupConfig;
 import io.kq.broker.share.HoldPolicy;
 import io.kq.broker.share.QueueHolds;
+import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.TopicImage;
 import io.kq.mirror.sync.Round;
 import io.kq.protocol.config.JobHolders;
@@ -40,16 +41,28 @@ final class HoldComparison {
                         });
     }
 
-    /** Empty unless the hold is shorter here. {@code source}: the configs in effect there. */
+    /**
+     * Empty unless the hold is shorter or less strict here. {@code source}: the configs in effect
+     * there.
+     */
     Optional<String> shorterThan(Map<String, String> source, TopicImage copy) {
-        long here =
-                HoldPolicy.of(copy, round.target().image(), round.local().retentionHoldMillis())
-                        .millis();
+        HoldPolicy policy =
+                HoldPolicy.of(copy, round.target().image(), round.local().retentionHoldMillis());
+        long here = policy.millis();
         long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(source);
+        Optional<JobHolders> stored =
+                JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(source));
         long there =
-                JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(source))
-                        .map(holders -> own == HoldPolicy.AS_NODE ? holders.holdMillis() : own)
+                stored.map(holders -> own == HoldPolicy.AS_NODE ? holders.holdMillis() : own)
                         .orElseGet(() -> unrecordedHold(source, copy.name()));
+        if (there <= Math.max(0, here)
+                && own != QueueHolds.OFF
+                && stored.filter(JobHolders::strict).isPresent()
+                && !policy.strict()) {
+            return Optional.of(
+                    JobHoldSettings.STRICT
+                            + "=false instead of true, which keeps its delayed jobs");
+        }
         return there > Math.max(0, here)
                 ? Optional.of(
                         QueueHolds.SETTING

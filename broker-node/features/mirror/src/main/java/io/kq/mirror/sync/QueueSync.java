@@ -3,11 +3,17 @@ package io.kq.mirror.sync;
 import static java.util.Objects.requireNonNull;
 
 import io.kq.broker.request.group.NamedPartition;
+import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.local.LocalGroups;
+import io.kq.mirror.source.SourceAdmin;
 import io.kq.mirror.source.SourceGroup;
 import io.kq.protocol.OffsetRanges;
 import io.kq.protocol.SharePosition;
 import io.kq.protocol.TopicPartition;
+import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.mirror.MirrorSelection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,10 +80,62 @@ record QueueSync(Round round) {
                 due.put(one.partition(), there);
             }
         }
+        if (!due.isEmpty() && round.mode() == Round.Mode.APPLY) {
+            awaitSkips(id, due);
+        }
         if (!due.isEmpty()) {
             round.change(
                     "The position of share group '" + id + "'", () -> groups.resetQueue(id, due));
         }
+    }
+
+    /**
+     * A position gives up the jobs before it, unless the topic records that they were skipped. The
+     * source records that before the position exists, so this later read shows it.
+     */
+    private void awaitSkips(String id, Map<NamedPartition, SharePosition> due) {
+        if (round.skips(MirrorSelection.Part.TOPIC_CONFIGS)
+                || !round.image().cluster().supports(Capability.RECORDED_JOB_HOLDS)) {
+            return;
+        }
+        Map<String, SourceAdmin.Configs> source =
+                round.source()
+                        .admin()
+                        .topicConfigs(
+                                due.keySet().stream()
+                                        .map(NamedPartition::topic)
+                                        .distinct()
+                                        .toList(),
+                                round.report()::differs);
+        for (NamedPartition partition : List.copyOf(due.keySet())) {
+            SourceAdmin.Configs there = source.get(partition.topic());
+            Map<String, String> here =
+                    round.image()
+                            .topic(partition.topic())
+                            .map(TopicImage::configs)
+                            .orElse(Map.of());
+            if (there == null || !hasSkips(here, there.values(), partition.partition())) {
+                due.remove(partition);
+                round.report()
+                        .differs(
+                                "The position of share group '"
+                                        + id
+                                        + "' in "
+                                        + partition
+                                        + " waits until the topic's configs are copied.");
+            }
+        }
+    }
+
+    /** Whether a copy's configs record all skipped jobs that those of the source do. */
+    static boolean hasSkips(Map<String, String> copy, Map<String, String> source, int partition) {
+        return skippedEnd(copy, partition) >= skippedEnd(source, partition);
+    }
+
+    private static long skippedEnd(Map<String, String> configs, int partition) {
+        return JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(configs))
+                .map(holders -> holders.skippedEnd(partition))
+                .orElse(0L);
     }
 
     /** Retention moves a queue's start offset too. */

@@ -84,4 +84,16 @@ class ConfigCopyTest {
         assertThat(copy.edits(SOURCE, current, false))
                 .doesNotContain(ConfigEdit.delete("share.retention.hold.ms"));
     }
+
+    @Test
+    void aPositionWaitsForTheSkipsOfItsPartition() {
+        String held = "origin=a@1,hold.ms=5";
+        Map<String, String> before = Map.of("share.retention.holders", held);
+        Map<String, String> after = Map.of("share.retention.holders", held + ",skipped=1:9");
+
+        assertThat(QueueSync.hasSkips(before, after, 1)).isFalse();
+        assertThat(QueueSync.hasSkips(Map.of(), after, 1)).isFalse();
+        assertThat(QueueSync.hasSkips(before, after, 0)).isTrue();
+        assertThat(QueueSync.hasSkips(after, after, 1)).isTrue();
+    }
 }
