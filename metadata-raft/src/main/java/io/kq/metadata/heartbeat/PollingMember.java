@@ -136,7 +136,7 @@ final class PollingMember implements MemberStream {
             throw HeartbeatErrors.fencedEpoch(heartbeat.epoch(), member.epoch());
         } else {
             acknowledgedEpoch = heartbeat.epoch();
-            heartbeat.owned().ifPresent(reconciliation::reported);
+            heartbeat.owned().ifPresent(claims -> reconciliation.reported(member, claims));
         }
         coordinator.onActivity(this);
         releaseIfRevoked(member);

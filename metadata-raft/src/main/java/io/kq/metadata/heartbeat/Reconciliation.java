@@ -29,8 +29,11 @@ final class Reconciliation {
     /** The last report and every assignment sent since; null until a resumed member gets one. */
     private @Nullable Set<TopicIdPartition> held;
 
-    /** The last report; null until a resumed member reports. */
+    /** What the member can own of its last report; null until a resumed member reports. */
     private @Nullable Set<TopicIdPartition> reported;
+
+    /** Whether that report had other partitions too, so that it equals no assignment. */
+    private boolean reportedOthers;
 
     /** The last assignment in a response; null before the first. */
     private @Nullable Set<TopicIdPartition> sent;
@@ -45,7 +48,7 @@ final class Reconciliation {
     /** For a member that joins, and so consumes nothing. */
     static Reconciliation ofJoiningMember(Predicate<UUID> topicExists) {
         Reconciliation joining = new Reconciliation(topicExists);
-        joining.reported(Set.of());
+        joining.consumes(Set.of(), false);
         return joining;
     }
 
@@ -54,20 +57,40 @@ final class Reconciliation {
         return new Reconciliation(topicExists);
     }
 
-    /** The member reports that it consumes exactly {@code owned}. */
-    void reported(Set<TopicIdPartition> owned) {
+    /**
+     * The member reports that it consumes exactly {@code claims}. Those that it was not given are
+     * not kept: a client can invent any number, and no memory limit counts them.
+     */
+    void reported(GroupMember member, Set<TopicIdPartition> claims) {
+        Set<TopicIdPartition> owned = new HashSet<>();
+        for (TopicIdPartition claim : claims) {
+            if (member.assigned().containsKey(claim)
+                    || member.revoking().containsKey(claim)
+                    || (held != null && held.contains(claim))) {
+                owned.add(claim);
+            }
+        }
+        consumes(owned, owned.size() < claims.size());
+    }
+
+    private void consumes(Set<TopicIdPartition> owned, boolean others) {
         Set<TopicIdPartition> next = new HashSet<>(owned);
         if (sent != null) {
             next.addAll(sent);
         }
         held = next;
         reported = owned;
+        reportedOthers = others;
+    }
+
+    private boolean hasReported(@Nullable Set<TopicIdPartition> assignment) {
+        return reported != null && !reportedOthers && reported.equals(assignment);
     }
 
     /** The member has stopped consuming. */
     void stopped() {
         sent = null;
-        reported(Set.of());
+        consumes(Set.of(), false);
     }
 
     /** Whether the next response carries another assignment than the last one. */
@@ -83,7 +106,7 @@ final class Reconciliation {
      */
     Optional<Set<TopicIdPartition>> send(GroupMember member, boolean requested) {
         Set<TopicIdPartition> assignment = nextAssignment(member);
-        if (!requested && assignment.equals(sent) && assignment.equals(reported)) {
+        if (!requested && assignment.equals(sent) && hasReported(assignment)) {
             return Optional.empty();
         }
         Set<TopicIdPartition> next = held == null ? new HashSet<>(member.owned().keySet()) : held;
@@ -104,7 +127,7 @@ final class Reconciliation {
         Set<TopicIdPartition> assigned = retained(member);
         if (sent == null
                 || member.revoking().isEmpty()
-                || !assigned.equals(reported)
+                || !hasReported(assigned)
                 || !member.info().subscription().equals(sentFor)) {
             return assigned;
         }
@@ -166,8 +189,6 @@ final class Reconciliation {
             return false;
         }
         return reported == null
-                || (reported.equals(sent)
-                        && reported.equals(retained(member))
-                        && !hasRevoked(member));
+                || (hasReported(sent) && hasReported(retained(member)) && !hasRevoked(member));
     }
 }
