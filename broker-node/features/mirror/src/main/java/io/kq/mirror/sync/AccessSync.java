@@ -3,6 +3,7 @@ package io.kq.mirror.sync;
 import static io.kq.mirror.sync.OwnedEntries.present;
 
 import io.kq.metadata.decision.AclPatterns;
+import io.kq.metadata.record.Capability;
 import io.kq.mirror.source.SourceAcls;
 import io.kq.mirror.source.SourceException;
 import io.kq.mirror.sync.AccessEntries.QuotaKey;
@@ -13,6 +14,7 @@ import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorSelection.Part;
+import io.kq.protocol.quota.Quota;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -250,8 +252,7 @@ record AccessSync(Round round, Takeover takeover) {
     }
 
     void quotas() {
-        Map<QuotaKey, Double> source =
-                AccessEntries.byKey(round.source().admin().quotas(round.report()::warn).stream());
+        Map<QuotaKey, Double> source = AccessEntries.byKey(storableQuotas().stream());
         new OwnedEntries<>(
                         round,
                         new AccessEntries(round.target(), MirrorScope.of(round, List.of()))
@@ -259,5 +260,22 @@ record AccessSync(Round round, Takeover takeover) {
                         source,
                         AccessEntries.byKey(round.image().quotas().quotas()))
                 .sync(key -> takeover.covers(source.containsKey(key)));
+    }
+
+    private List<Quota> storableQuotas() {
+        boolean storesIps = round.image().cluster().supports(Capability.IP_QUOTAS);
+        List<Quota> storable = new ArrayList<>();
+        for (Quota quota : round.source().admin().quotas(round.report()::warn)) {
+            if (storesIps || quota.entity().ip().isEmpty()) {
+                storable.add(quota);
+            } else {
+                round.report()
+                        .warn(
+                                "Quotas of IP addresses are not copied below metadata.version "
+                                        + Capability.IP_QUOTAS.level()
+                                        + ".");
+            }
+        }
+        return storable;
     }
 }
