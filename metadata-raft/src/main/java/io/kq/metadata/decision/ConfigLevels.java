@@ -107,6 +107,10 @@ final class ConfigLevels {
         if (key.startsWith("topic.policy.")) {
             Capability.TOPIC_POLICY.require(image.cluster().metadataVersion(), key);
         }
+        if (key.startsWith("max.connections.per.ip")
+                || key.endsWith("max.connection.creation.rate")) {
+            Capability.CONNECTION_LIMITS.require(image.cluster().metadataVersion(), key);
+        }
         if (key.equals(TierMode.BACKUP_SETTING)) {
             Capability.CONTINUOUS_BACKUP.require(image.cluster().metadataVersion(), key);
         }

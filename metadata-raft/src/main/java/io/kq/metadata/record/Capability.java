@@ -96,6 +96,10 @@ public enum Capability {
     OFFSET_RETENTION_TIMES(10, "the retention time of OffsetCommit v2 to v4"),
     IP_QUOTAS(10, "quotas of IP addresses"),
     TOPIC_POLICY(10, "`topic.policy.*` as runtime broker settings"),
+    CONNECTION_LIMITS(
+            10,
+            "`max.connections.per.ip`, its overrides and `max.connection.creation.rate` as runtime"
+                    + " broker settings"),
     RECORDED_JOB_HOLDS(10, "recorded holds on jobs"),
     CONTROLLER_TERMS(10, "the detection of rolled-back metadata"),
     RESTORED_PRODUCERS(10, "the protection of a restored topic's producers"),

@@ -1,6 +1,7 @@
 package io.kq.metadata.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
@@ -38,6 +39,19 @@ class ConfigLevelsTest {
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         e -> assertThat(e.code()).isEqualTo(ErrorCode.UPGRADE_NEEDED));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "max.connections.per.ip, 5",
+        "max.connections.per.ip.overrides, 10.0.0.1:5",
+        "max.connection.creation.rate, 5",
+        "listener.name.out.max.connection.creation.rate, 5"
+    })
+    void connectionLimitsNeedLevelTen(String key, String value) {
+        assertNeedsUpgrade(() -> ConfigLevels.requireForBroker(key, value, atLevel(9)));
+        assertThatCode(() -> ConfigLevels.requireForBroker(key, value, atLevel(10)))
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest
