@@ -87,8 +87,15 @@ public final class TopicCreator {
     }
 
     private CompletableFuture<CreatedTopic> submit(RequestContext context, Request request) {
-        CreateTopic operation = policy(context).withCheckedDefaults(request.operation());
-        Optional<RejectedException> invalid = problem(context, request);
+        TopicPolicy policy = policy(context);
+        CreateTopic operation = policy.withCheckedDefaults(request.operation());
+        Optional<RejectedException> invalid = problem(policy, request);
+        TopicImage existing = accepted(policy, operation, invalid).orElse(null);
+        if (existing != null) {
+            return completedFuture(
+                    new CreatedTopic(
+                            existing, false, warnings(operation, existing.replicationFactor())));
+        }
         if (invalid.isPresent()) {
             return CompletableFuture.failedFuture(invalid.get());
         }
@@ -113,8 +120,39 @@ public final class TopicCreator {
                 : InheritedLags.problem(operation.configs(), settings.now());
     }
 
-    private Optional<RejectedException> problem(RequestContext context, Request request) {
-        return lagProblem(request).or(() -> policy(context).violation(request.operation()));
+    private Optional<RejectedException> problem(TopicPolicy policy, Request request) {
+        return lagProblem(request).or(() -> policy.violation(request.operation()));
+    }
+
+    /** The topic, if the policy has found that it exists and the request accepts that. */
+    private static Optional<TopicImage> accepted(
+            TopicPolicy policy, CreateTopic operation, Optional<RejectedException> error) {
+        return error.filter(
+                        e -> e.code() == ErrorCode.TOPIC_ALREADY_EXISTS && operation.ifNotExists())
+                .flatMap(exists -> policy.image().topic(operation.name()));
+    }
+
+    private static List<Outcome<CreationSummary>> withAccepted(
+            TopicPolicy policy, List<Request> requests, List<Outcome<CreationSummary>> outcomes) {
+        List<Outcome<CreationSummary>> all = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            CreateTopic operation = requests.get(i).operation();
+            all.add(
+                    accepted(policy, operation, outcomes.get(i).error())
+                            .map(topic -> Outcome.of(existing(operation, topic)))
+                            .orElse(outcomes.get(i)));
+        }
+        return all;
+    }
+
+    private static CreationSummary existing(CreateTopic operation, TopicImage topic) {
+        int replicas = topic.replicationFactor();
+        return new CreationSummary(
+                topic.id(),
+                false,
+                topic.partitions().size(),
+                replicas,
+                warnings(operation, replicas));
     }
 
     private TopicPolicy policy(RequestContext context) {
@@ -149,17 +187,19 @@ public final class TopicCreator {
         }
         // Set before the outcomes complete; it stays this node's version if nothing is submitted.
         AtomicLong version = new AtomicLong(metadata.image().index());
+        TopicPolicy policy = policy(context);
         return context.audited(
                         change(requests),
                         () ->
                                 Batches.<Request, CreationSummary>checked(
-                                        requests,
-                                        request ->
-                                                context.check(
-                                                                Operation.CREATE_TOPICS,
-                                                                request.resource())
-                                                        .or(() -> problem(context, request)),
-                                        allowed -> submitCharged(context, allowed, version)),
+                                                requests,
+                                                request ->
+                                                        context.check(
+                                                                        Operation.CREATE_TOPICS,
+                                                                        request.resource())
+                                                                .or(() -> problem(policy, request)),
+                                                allowed -> submitCharged(context, allowed, version))
+                                        .thenApply(all -> withAccepted(policy, requests, all)),
                         Outcome::auditResults)
                 .thenApply(outcomes -> new Applied<>(outcomes, version.get()));
     }

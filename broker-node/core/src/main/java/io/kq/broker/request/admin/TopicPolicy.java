@@ -55,12 +55,26 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
     }
 
     /**
-     * Returns the violation of a topic creation, if any. An existing topic passes, because
+     * Returns the violation of a topic creation, if any. An existing topic breaks no rule, because
      * applications try to create their topics at every start.
      */
     Optional<RejectedException> violation(CreateTopic request) {
         String name = request.name();
-        if (image.topic(name).isPresent() || TopicName.problem(name).isPresent()) {
+        if (image.topic(name).isEmpty()) {
+            return brokenRule(request);
+        }
+        // Answered here, because the controller would create the topic if it was just deleted.
+        return brokenRule(request)
+                .map(
+                        broken ->
+                                new RejectedException(
+                                        ErrorCode.TOPIC_ALREADY_EXISTS,
+                                        "Topic '" + name + "' already exists."));
+    }
+
+    private Optional<RejectedException> brokenRule(CreateTopic request) {
+        String name = request.name();
+        if (TopicName.problem(name).isPresent()) {
             return Optional.empty();
         }
         CreateTopic topic = withCheckedDefaults(request);
