@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * request has failed. Its process is the first letter of its id.
  *
  * <p>As in {@link PollingSimulationTest}, a report after a failure stays true until its response.
- * The protocol cannot tell such a report from a new one; commits fence a client that is ahead of
- * it.
+ * The protocol cannot tell such a report from a new one; as in Kafka, only a transactional commit
+ * that names its member checks ownership, and so fences a client that is ahead of it.
  */
 final class StreamThread {
     final String id;
