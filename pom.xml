@@ -108,9 +108,12 @@
       <dependency><groupId>io.kq</groupId><artifactId>kq-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-remote-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-kafka-messages</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-balancer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.kq</groupId><artifactId>kq-broker-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-core</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.kq</groupId><artifactId>kq-broker-grpc</artifactId><version>${project.version}</version></dependency>

@@ -9,7 +9,9 @@
   <description>The modules of a node. Those from the core to the server inherit their test set-up from here.</description>
   <modules>
     <module>data</module>
+    <module>balancer</module>
     <module>core</module>
+    <module>cluster</module>
     <module>grpc</module>
     <module>kafka-messages</module>
     <module>kafka</module>

@@ -30,7 +30,8 @@ final class CheckoutBuild {
             Pattern.compile("<artifactId>kq-parent</artifactId>\\s*<version>([^<]+)</version>");
     private static final String MODULES =
             "runtime protocol log-store metadata-raft schema-formats clients/client"
-                    + " clients/client-schemas broker-node broker-node/data broker-node/core"
+                    + " clients/client-schemas broker-node broker-node/data"
+                    + " broker-node/balancer broker-node/core broker-node/cluster"
                     + " broker-node/grpc broker-node/kafka-messages broker-node/kafka"
                     + " broker-node/host broker-node/server broker-node/features/registry"
                     + " broker-node/features/console broker-node/features/backup"

@@ -5,13 +5,14 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-broker-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>kq-broker-core</artifactId>
   <name>kq broker-core</name>
-  <description>The request layer, security, settings, health and cluster membership. It knows no wire protocol.</description>
+  <description>The request layer, security, settings and health. It knows no wire protocol.</description>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-log-store</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-data</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-balancer</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>

@@ -8,6 +8,7 @@
   <description>The gRPC services for clients and other nodes, and the HTTP transport.</description>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-broker-core</artifactId></dependency>
+    <dependency><groupId>io.kq</groupId><artifactId>kq-broker-cluster</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-services</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-inprocess</artifactId></dependency>
