@@ -63,16 +63,30 @@ final class DirectoryLogStore implements LogStore {
     private final DirectoryLock lock;
     private final StoreServices services;
     private final LogCheckpoints checkpoints;
+
+    /** A file that reserves disk space, so that a checkpoint can be written on a full disk. */
     private final SpareSpace spare;
+
     private final PartitionRemoval removal;
+
+    /** The directories of damaged logs, which are kept while their replicas are fetched again. */
     private final DamagedCopies damaged;
+
+    /**
+     * The directories of logs that the metadata does not account for. They are set aside, not
+     * deleted.
+     */
     private final StrayLogs strays;
+
+    /** The partitions that have a directory here. */
     private final Set<TopicIdPartition> present = ConcurrentHashMap.newKeySet();
 
     /** The open logs. {@link #present} also has the partitions that are on disk but not open. */
     private final Map<TopicIdPartition, ReplicaLog> logs = new ConcurrentHashMap<>();
 
+    /** The numbers that prefix each partition's rows in the RocksDB index. */
     private final IndexIds ids;
+
     private boolean closed;
 
     /** The store's dependencies, which tests replace. */
@@ -241,7 +255,8 @@ final class DirectoryLogStore implements LogStore {
             Path directory, RecoveredLog recovered, Optional<PartitionCheckpoint> checkpoint)
             throws IOException {
         services.openFiles().files().syncDirectory(directory);
-        boolean mayBeTruncated = checkpoint.filter(PartitionCheckpoint::mayBeOfCut).isPresent();
+        boolean mayBeTruncated =
+                checkpoint.filter(PartitionCheckpoint::mayBeFromTruncation).isPresent();
         if (mayBeTruncated && !recovered.segments().isEmpty()) {
             recovered.segments().last().sync();
         }
@@ -425,7 +440,7 @@ final class DirectoryLogStore implements LogStore {
     }
 
     /** Whether the checkpoint lists the partition although its directory is missing. */
-    boolean misses(TopicIdPartition partition) {
+    boolean isListedButMissing(TopicIdPartition partition) {
         return !has(partition) && checkpoints.find(partition).isPresent();
     }
 

@@ -1,8 +1,8 @@
 package io.kq.log;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.compaction.TombstoneSchedule;
 import io.kq.log.compaction.pass.CompactedLog;
@@ -48,7 +48,10 @@ final class LogCompactor {
     private final StoreServices services;
     private final LogContents contents;
     private final ReplicaTransactions transactions;
+
+    /** Applies retention and compaction policies to the segments. */
     private final SegmentChoice choice;
+
     private final LogWriter writer;
     private final LogSyncer syncer;
     private final ReplicaLog.Checkpointing checkpointing;
@@ -135,7 +138,7 @@ final class LogCompactor {
 
     /** Implements {@link PartitionLog#compact}. */
     synchronized Optional<CompactionReport> compact(
-            CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis)
+            CompactionPolicy policy, CompactionResources means, long upperBound, long nowMillis)
             throws IOException {
         int truncationsAtStart = contents.truncationCounter();
         rollActiveIfDue(policy, upperBound, nowMillis);

@@ -237,7 +237,9 @@ final class LogDirectories implements LogStore {
         List<DirectoryLogStore> candidates =
                 stores.values().stream().filter(store -> store.has(partition)).toList();
         return candidates.isEmpty()
-                ? stores.values().stream().filter(store -> store.misses(partition)).toList()
+                ? stores.values().stream()
+                        .filter(store -> store.isListedButMissing(partition))
+                        .toList()
                 : candidates;
     }
 

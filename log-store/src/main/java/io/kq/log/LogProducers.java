@@ -1,6 +1,6 @@
 package io.kq.log;
 
-import io.kq.log.producer.ProducerRoom;
+import io.kq.log.producer.ProducerBudget;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.segment.LogContents;
@@ -26,13 +26,17 @@ final class LogProducers {
 
     private final Lock lock;
     private final LogContents contents;
-    private final ProducerRoom.Share budget;
+
+    /** This log's part of the data directory's limit on the number of producers. */
+    private final ProducerBudget.Account budget;
+
     private ProducerTable table;
 
     /** Lets readers of a log without transactions skip the lock. */
     private volatile boolean transactional;
 
-    LogProducers(Lock lock, LogContents contents, ProducerRoom.Share budget, ProducerTable table) {
+    LogProducers(
+            Lock lock, LogContents contents, ProducerBudget.Account budget, ProducerTable table) {
         this.lock = lock;
         this.contents = contents;
         this.budget = budget;
@@ -64,7 +68,7 @@ final class LogProducers {
 
     /** Updates the memory accounting and the transactional flag. The caller holds the lock. */
     void changed() {
-        budget.hold(table);
+        budget.charge(table);
         if (transactional != table.hasTransactions()) {
             transactional = table.hasTransactions();
         }
@@ -74,11 +78,16 @@ final class LogProducers {
      * Returns the prefix of the replicated batches that a follower may append in one write. The
      * caller holds the lock.
      *
-     * <p>Compaction removes a marker only where no transaction is open. If one is open here, this
-     * log has records that the leader has removed, and the producer's next marker would give them
-     * the wrong outcome.
+     * <p>Compaction replaces an obsolete transaction marker with an empty placeholder batch ({@link
+     * RecordBatchHeader#replacesMarker}), but only at an offset where no transaction is open. If
+     * this follower has an open transaction when such a placeholder arrives, it copied that
+     * transaction's records before the leader compacted them away, and will never receive their
+     * marker. The producer's next marker could then commit aborted records, or abort committed
+     * ones. The check needs the state just before the placeholder, so the returned prefix ends
+     * there.
      *
-     * @throws RejectedException INVALID_TXN_STATE in that case
+     * @throws RejectedException INVALID_TXN_STATE if the first batch is such a placeholder and a
+     *     transaction is open
      */
     List<StampedBatch> checkReplicated(List<StampedBatch> run) {
         if (!transactional) {
@@ -114,7 +123,7 @@ final class LogProducers {
 
     /** Releases the memory budget when the log stops taking appends. The caller holds the lock. */
     void release() {
-        budget.leave();
+        budget.release();
     }
 
     /** Never blocks. */
@@ -142,8 +151,9 @@ final class LogProducers {
     }
 
     /**
-     * Stops detecting duplicates of the batches before {@code offset}, which were copied from
-     * another topic. Takes the lock.
+     * Excludes the batches before {@code offset} from duplicate detection. A restored topic
+     * inherits them from the original topic, to which their producers sent them, so a new batch
+     * with the same sequence is not a retry. Takes the lock.
      */
     void inheritBefore(long offset) {
         lock.lock();

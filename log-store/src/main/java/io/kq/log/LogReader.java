@@ -48,6 +48,8 @@ final class LogReader implements IndexedLog {
     private final LogContents contents;
     private final Runnable scheduleIndexRebuild;
     private final SliceMemory memory;
+
+    /** Caches where each sequential reader will continue, which saves an index lookup. */
     private final NextReads nextReads = new NextReads();
 
     /**

@@ -92,6 +92,8 @@ final class LogWriter {
     private final ReentrantLock lock = new ReentrantLock();
 
     private final LogProducers producers;
+
+    /** Takes the replica out of service after a bug. */
     private final LogBreaker breaker;
 
     /** Segments written to since the last sync, oldest first. Guarded by {@link #lock}. */
@@ -126,7 +128,7 @@ final class LogWriter {
 
         this.producers =
                 new LogProducers(
-                        lock, contents, services.producers().share(), recovered.producers());
+                        lock, contents, services.producers().openAccount(), recovered.producers());
         // A killed process may have created files without syncing their directory.
         this.directoryChanged = recovered.segments().isEmpty() || !recovered.report().clean();
         LogTail durable = recovered.durable();

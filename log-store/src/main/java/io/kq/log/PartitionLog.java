@@ -1,8 +1,8 @@
 package io.kq.log;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.producer.ProducerState;
 import io.kq.log.recovery.Damage;
@@ -275,7 +275,7 @@ public interface PartitionLog {
      *     segments beside those that they replace
      */
     Optional<CompactionReport> compact(
-            CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis);
+            CompactionPolicy policy, CompactionResources means, long upperBound, long nowMillis);
 
     /**
      * The offset below which all records are synced, and survive a power loss. It never exceeds the

@@ -1,8 +1,8 @@
 package io.kq.log;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.disk.DiskHealth;
 import io.kq.log.index.PartitionIndex;
@@ -44,8 +44,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The {@link PartitionLog} of one partition directory. It wires the log's components together and
  * delegates to them: {@link LogWriter} appends, {@link LogReader} locates batches, {@link
- * LogSyncer} fsyncs, {@link LogHead} applies retention, and {@link LogCompactor} compacts. The
- * {@link PartitionIndex} is rebuilt from the segments when necessary.
+ * LogSyncer} fsyncs, {@link LogStartAdvancer} applies retention, and {@link LogCompactor} compacts.
+ * The {@link PartitionIndex} is rebuilt from the segments when necessary.
  *
  * <p>Calls run on the caller's thread, as the interface specifies. Indexing, periodic syncs and the
  * producer snapshot after a roll run on the directory's background thread.
@@ -63,14 +63,20 @@ final class ReplicaLog implements PartitionLog {
     private final RecoveryReport recovery;
     private final LogContents contents;
     private final LogReader reader;
+
+    /** Turns the failures of file reads into errors for the caller. */
     private final GuardedReads reads;
+
     private final PartitionIndex index;
     private final LogWriter writer;
     private final LogSyncer syncer;
     private final LogLookups lookups;
     private final FlushSchedule flushSchedule;
-    private final LogHead head;
+    private final LogStartAdvancer startAdvancer;
+
+    /** The saved leader epochs by which an election compares this log with other replicas. */
     private final LogHistory history;
+
     private final LogTiering tiering;
     private final LogCompactor compactor;
     private final ReplicaTransactions transactions;
@@ -85,7 +91,10 @@ final class ReplicaLog implements PartitionLog {
     private volatile @Nullable RejectedException closedError;
 
     private final AtomicBoolean syncQueued = new AtomicBoolean();
+
+    /** Whether an immediate sync is queued, because too many bytes are unsynced. */
     private final AtomicBoolean syncUrgent = new AtomicBoolean();
+
     private final AtomicBoolean indexQueued = new AtomicBoolean();
 
     /** Durably writes the checkpoint with the recovery points of all logs in the directory. */
@@ -137,11 +146,18 @@ final class ReplicaLog implements PartitionLog {
         AbortedIndex aborted = new AbortedIndex(contents, writer.producers(), syncer);
         this.transactions = new ReplicaTransactions(this, contents, writer, aborted, reads);
         SegmentChoice choice = new SegmentChoice(contents, reader, reads, index);
-        this.head =
-                new LogHead(directory, services, contents, choice, writer, syncer, checkpointing);
+        this.startAdvancer =
+                new LogStartAdvancer(
+                        directory, services, contents, choice, writer, syncer, checkpointing);
         this.tiering =
                 new ReplicaTiering(
-                        contents, reads, choice, writer.producers(), syncer, head, services);
+                        contents,
+                        reads,
+                        choice,
+                        writer.producers(),
+                        syncer,
+                        startAdvancer,
+                        services);
         this.compactor =
                 new LogCompactor(
                         directory,
@@ -236,6 +252,7 @@ final class ReplicaLog implements PartitionLog {
         return new BatchValidator(config, services.decompressionLimiter());
     }
 
+    /** Appends as leader the first batch, and those after it that can share its write. */
     @Override
     public List<AppendOutcome> appendRun(List<BatchBytes> batches, int epoch, long nowMillis) {
         return transactions.append(batches, AppendOrigin.PRODUCER, epoch, nowMillis);
@@ -293,6 +310,10 @@ final class ReplicaLog implements PartitionLog {
                 && damage().isEmpty();
     }
 
+    /**
+     * Guesses whether the offset is still in the page cache, from the number of bytes that the data
+     * directory has appended since its batch (the batch's <em>append mark</em>).
+     */
     @Override
     public boolean isHot(long fromOffset) {
         return fromOffset >= logEndOffset() || services.isHot(lookups.markAt(fromOffset));
@@ -338,17 +359,17 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public long retain(RetentionPolicy policy, long upperBound, long nowMillis) {
-        return head.retain(policy, upperBound, nowMillis);
+        return startAdvancer.retain(policy, upperBound, nowMillis);
     }
 
     @Override
     public long deleteRecords(long beforeOffset) {
-        return head.deleteRecords(beforeOffset);
+        return startAdvancer.deleteRecords(beforeOffset);
     }
 
     @Override
     public void beginAt(long startOffset) {
-        head.beginAt(startOffset, Optional.empty());
+        startAdvancer.beginAt(startOffset, Optional.empty());
     }
 
     @Override
@@ -359,9 +380,12 @@ final class ReplicaLog implements PartitionLog {
 
     @Override
     public Optional<CompactionReport> compact(
-            CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis) {
+            CompactionPolicy policy,
+            CompactionResources resources,
+            long upperBound,
+            long nowMillis) {
         return reads.runGuarded(
-                damageHandler -> compactor.compact(policy, means, upperBound, nowMillis));
+                damageHandler -> compactor.compact(policy, resources, upperBound, nowMillis));
     }
 
     @Override

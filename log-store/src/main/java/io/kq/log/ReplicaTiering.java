@@ -27,10 +27,13 @@ final class ReplicaTiering implements LogTiering {
 
     private final LogContents contents;
     private final GuardedReads reads;
+
+    /** Applies retention and compaction policies to the segments. */
     private final SegmentChoice choice;
+
     private final LogProducers producers;
     private final LogSyncer syncer;
-    private final LogHead head;
+    private final LogStartAdvancer startAdvancer;
     private final StoreServices services;
 
     /** The last result, from which the next upload from the same segment continues. */
@@ -46,14 +49,14 @@ final class ReplicaTiering implements LogTiering {
             SegmentChoice choice,
             LogProducers producers,
             LogSyncer syncer,
-            LogHead head,
+            LogStartAdvancer startAdvancer,
             StoreServices services) {
         this.contents = contents;
         this.reads = reads;
         this.choice = choice;
         this.producers = producers;
         this.syncer = syncer;
-        this.head = head;
+        this.startAdvancer = startAdvancer;
         this.services = services;
     }
 
@@ -168,7 +171,7 @@ final class ReplicaTiering implements LogTiering {
 
     @Override
     public void beginAt(ProducerSnapshot snapshot) {
-        head.beginAt(snapshot.offset(), Optional.of(snapshot));
+        startAdvancer.beginAt(snapshot.offset(), Optional.of(snapshot));
     }
 
     @Override

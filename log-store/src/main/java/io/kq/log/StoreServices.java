@@ -10,7 +10,7 @@ import io.kq.log.index.IndexStore;
 import io.kq.log.io.DirectReads;
 import io.kq.log.io.OpenFiles;
 import io.kq.log.layout.StoreLayout;
-import io.kq.log.producer.ProducerRoom;
+import io.kq.log.producer.ProducerBudget;
 import io.kq.log.recovery.Quarantine;
 import io.kq.log.slice.SliceMemory;
 import io.kq.runtime.Clock;
@@ -45,7 +45,7 @@ record StoreServices(
         AtomicLong appendedBytes,
         SliceMemory sliceMemory,
         Durations syncs,
-        ProducerRoom producers,
+        ProducerBudget producers,
         DecompressionLimiter decompressionLimiter) {
 
     static StoreServices of(
@@ -81,7 +81,7 @@ record StoreServices(
                         coldReads,
                         tuning.checksCachedSends()),
                 new Durations(),
-                ProducerRoom.forMemory(MemoryPlan.PROCESS.heapBytes()),
+                ProducerBudget.forMemory(MemoryPlan.PROCESS.heapBytes()),
                 parts.decompressionLimiter());
     }
 

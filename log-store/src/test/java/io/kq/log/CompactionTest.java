@@ -14,8 +14,8 @@ import static io.kq.log.Compactions.segments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.SegmentOnDisk;
 import io.kq.log.layout.StoreLayout;
@@ -244,7 +244,7 @@ class CompactionTest {
             PartitionLog log = test.open();
             fill(log, 62, 30);
             log.flush();
-            CompactionMeans little = new CompactionMeans(20 * 24, bytes -> {});
+            CompactionResources little = new CompactionResources(20 * 24, bytes -> {});
             List<Long> ends = new ArrayList<>();
             Optional<CompactionReport> report = log.compact(ALWAYS, little, 62, NOW);
             while (report.isPresent()) {
@@ -273,7 +273,7 @@ class CompactionTest {
                 Map<String, String> expected = latestValues(log);
 
                 // Each pass is late enough to remove the tombstones that the one before marked.
-                CompactionMeans sevenKeys = new CompactionMeans(12 * 24, bytes -> {});
+                CompactionResources sevenKeys = new CompactionResources(12 * 24, bytes -> {});
                 List<Long> ends = new ArrayList<>();
                 for (int pass = 0; pass < 40; pass++) {
                     log.compact(ALWAYS, sevenKeys, 149, NOW + 2L * pass * HOUR)

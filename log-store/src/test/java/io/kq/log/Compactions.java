@@ -3,9 +3,9 @@ package io.kq.log;
 import static io.kq.log.Batches.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.PartitionOnDisk;
 import io.kq.log.inspection.SegmentOnDisk;
@@ -21,7 +21,7 @@ final class Compactions {
 
     static final long HOUR = 3_600_000;
     static final CompactionPolicy ALWAYS = new CompactionPolicy(0, 0, Long.MAX_VALUE, HOUR, 2000);
-    static final CompactionMeans MEANS = new CompactionMeans(1 << 20, bytes -> {});
+    static final CompactionResources MEANS = new CompactionResources(1 << 20, bytes -> {});
     static final String FILLER = "x".repeat(400);
 
     private Compactions() {}

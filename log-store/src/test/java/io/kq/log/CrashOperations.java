@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.CrashModel.Batch;
 import io.kq.log.PartitionLog.AppendOutcome;
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -293,8 +293,8 @@ final class CrashOperations {
         CompactionPolicy policy =
                 new CompactionPolicy(
                         0, 0, Long.MAX_VALUE, 0, random.nextInt(2) == 0 ? 2000 : 6000, activeAge);
-        CompactionMeans means =
-                new CompactionMeans(random.nextInt(4) == 0 ? 10 * 24 : 1 << 16, bytes -> {});
+        CompactionResources means =
+                new CompactionResources(random.nextInt(4) == 0 ? 10 * 24 : 1 << 16, bytes -> {});
         long bound = random.nextInt((int) model.endOffset() + 2);
         CrashTrace.say("compact below %s", bound);
         model.compactionMayReach(bound);

@@ -3,8 +3,8 @@ package io.kq.log;
 import static io.kq.log.Batches.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.inspection.LogInspection;
 import io.kq.protocol.record.BatchBytes;
 import io.kq.protocol.record.CompressionCodec;
@@ -92,7 +92,7 @@ class KafkaReadsSegmentsTest {
             }
             log.flush();
             CompactionPolicy always = new CompactionPolicy(0, 0, Long.MAX_VALUE, 0, 2_000);
-            CompactionMeans means = new CompactionMeans(1 << 20, bytes -> {});
+            CompactionResources means = new CompactionResources(1 << 20, bytes -> {});
             assertThat(log.compact(always, means, log.logEndOffset(), NOW)).isPresent();
         }
         List<String> batches = new ArrayList<>();

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.kq.log.TransactionModel.Entry;
 import io.kq.log.TransactionModel.Kind;
 import io.kq.log.TransactionModel.Next;
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.layout.OffsetFileName;
 import io.kq.log.layout.StoreLayout;
 import io.kq.log.retention.RetentionPolicy;
@@ -182,7 +182,7 @@ final class TransactionRun implements AutoCloseable {
             long keyMapBytes = random.nextInt(3) == 0 ? 200 : 1 << 16;
             log.compact(
                     policy,
-                    new CompactionMeans(keyMapBytes, bytes -> {}),
+                    new CompactionResources(keyMapBytes, bytes -> {}),
                     highWatermark,
                     nowMillis);
         }

@@ -35,6 +35,8 @@ public final class PartitionIndex {
     private final TopicIdPartition partition;
     private final IndexedLog log;
     private final TailIndex tail;
+
+    /** Chooses the batches that get an index entry. */
     private final Sampler sampler = new Sampler();
 
     /** Leader epochs that are not in RocksDB yet. Guarded by itself. */

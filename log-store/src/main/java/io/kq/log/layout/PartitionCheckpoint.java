@@ -1,8 +1,8 @@
 package io.kq.log.layout;
 
 /**
- * What is written down of one partition: where its log starts, and a point in it below which
- * everything is on the disk.
+ * One partition's entry in the data directory's checkpoint file: its log start offset and recovery
+ * point.
  *
  * @param logStartOffset first record that still exists
  * @param recoveryPoint everything below is on the disk; after a clean stop the log's end
@@ -31,10 +31,11 @@ public record PartitionCheckpoint(
     public static final long SEALED_UNKNOWN = -1;
 
     /**
-     * Whether a cut may have written it, which lowers the recovery point to the start of a segment:
-     * then it is not known whether the cut itself reached the disk.
+     * Whether a truncation may have written this entry. A truncation first lowers the recovery
+     * point to the start of a segment, so it is unknown whether the truncation itself reached the
+     * disk.
      */
-    public boolean mayBeOfCut() {
+    public boolean mayBeFromTruncation() {
         return segmentBaseOffset >= 0 && positionBytes == 0 && lastLeaderEpoch < 0;
     }
 

@@ -1,7 +1,8 @@
 package io.kq.log.segment;
 
 /**
- * A range of consecutive whole batches in one segment.
+ * A range of consecutive whole batches in one segment, by file position in bytes and by record
+ * offset. In both, the end is exclusive.
  *
  * @param position the file position of the first batch
  * @param endPosition the file position after the last batch

@@ -42,7 +42,7 @@ public final class TailBuffer {
     /** Releases one reference. The last one returns the memory to the pool. */
     public void release() {
         if (refCount.decrementAndGet() == 0) {
-            memory.give(bytes);
+            memory.recycle(bytes);
         }
     }
 

@@ -60,9 +60,10 @@ public final class TailMemory {
     }
 
     /**
-     * Returns memory to the pool. It is reused first, because it may still be in the CPU caches.
+     * Takes back a buffer's memory once its last reference is released. It is reused first, because
+     * it may still be in the CPU caches.
      */
-    synchronized void give(ByteBuffer bytes) {
+    synchronized void recycle(ByteBuffer bytes) {
         free.addFirst(bytes);
     }
 }

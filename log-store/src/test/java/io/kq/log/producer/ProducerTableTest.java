@@ -139,11 +139,11 @@ class ProducerTableTest {
     /** Whoever may write chooses how many producers he is; all replicas have to know them. */
     @Test
     void whereThereIsNoRoomThoseSilentLongestAreForgotten() {
-        ProducerRoom room = new ProducerRoom(1_000);
-        ProducerRoom.Share share = room.share();
+        ProducerBudget room = new ProducerBudget(1_000);
+        ProducerBudget.Account share = room.openAccount();
         for (int id = 0; id < 100_000; id++) {
             table.appended(header(id, (short) 0, 0, 1), id);
-            share.hold(table);
+            share.charge(table);
             if (id % 500 == 0) {
                 table.appended(header(0, (short) 0, id, 1), id);
             }
@@ -152,29 +152,30 @@ class ProducerTableTest {
         assertThat(table.snapshot(0).producers()).containsKeys(0L, 99_999L, 99_001L);
 
         ProducerTable other = new ProducerTable();
-        ProducerRoom.Share others = room.share();
+        ProducerBudget.Account others = room.openAccount();
         for (int id = 0; id < 1_000; id++) {
             other.appended(header(id, (short) 0, 0, 1), id);
-            others.hold(other);
+            others.charge(other);
         }
-        assertThat(other.size()).as("who comes late").isEqualTo(ProducerRoom.LEAST);
-        share.leave();
+        assertThat(other.size()).as("who comes late").isEqualTo(ProducerBudget.LEAST);
+        share.release();
         for (int id = 0; id < 1_000; id++) {
             other.appended(header(id, (short) 0, 0, 1), id);
-            others.hold(other);
+            others.charge(other);
         }
         assertThat(other.size()).isEqualTo(1_000);
     }
 
     @Test
     void manyLogsTogetherKnowABoundedNumberOfProducers() {
-        ProducerRoom room = new ProducerRoom(1_000);
+        ProducerBudget room = new ProducerBudget(1_000);
         int known = 0;
-        for (ProducerRoom.Share share : Stream.generate(room::share).limit(200).toList()) {
+        for (ProducerBudget.Account share :
+                Stream.generate(room::openAccount).limit(200).toList()) {
             ProducerTable log = new ProducerTable();
-            for (int id = 0; id < ProducerRoom.LEAST; id++) {
+            for (int id = 0; id < ProducerBudget.LEAST; id++) {
                 log.appended(header(id, (short) 0, 0, 1), id);
-                share.hold(log);
+                share.charge(log);
             }
             assertThat(log.size()).isGreaterThanOrEqualTo(10);
             known += log.size();

@@ -1,6 +1,8 @@
 package io.kq.metadata.assignor;
 
-/** Shares partitions among the members of a group. Pure: the same group gives the same shares. */
+/**
+ * Computes the target assignment of a consumer group. Pure: the same group gives the same result.
+ */
 @FunctionalInterface
 public interface Assignor {
 
@@ -9,5 +11,5 @@ public interface Assignor {
      *
      * @return a share for each member of {@code group}, perhaps empty
      */
-    Shares assign(GroupSpec group);
+    TargetAssignment assign(GroupSpec group);
 }

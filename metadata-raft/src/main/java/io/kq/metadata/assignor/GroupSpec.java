@@ -29,21 +29,21 @@ public record GroupSpec(SortedMap<String, MemberSpec> members, Map<UUID, Integer
      *
      * @param instanceId of a static member, by which it is known again; empty: it has none
      * @param topics it subscribes to
-     * @param share its share so far, of an earlier assignment
+     * @param target its partitions in the previous target assignment
      * @param assignedEpochs the group epoch in which it got each partition that it may consume
      */
     public record MemberSpec(
             String instanceId,
             Set<UUID> topics,
-            Set<TopicIdPartition> share,
+            Set<TopicIdPartition> target,
             Map<TopicIdPartition, Integer> assignedEpochs) {
         public MemberSpec {
             topics = Set.copyOf(topics);
-            share = Set.copyOf(share);
+            target = Set.copyOf(target);
         }
 
-        public MemberSpec(String instanceId, Set<UUID> topics, Set<TopicIdPartition> share) {
-            this(instanceId, topics, share, Map.of());
+        public MemberSpec(String instanceId, Set<UUID> topics, Set<TopicIdPartition> target) {
+            this(instanceId, topics, target, Map.of());
         }
     }
 

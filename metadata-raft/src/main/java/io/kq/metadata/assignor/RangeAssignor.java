@@ -20,7 +20,7 @@ import java.util.UUID;
 public final class RangeAssignor implements Assignor {
 
     @Override
-    public Shares assign(GroupSpec group) {
+    public TargetAssignment assign(GroupSpec group) {
         Map<String, Set<TopicIdPartition>> shares = new TreeMap<>();
         group.members().keySet().forEach(member -> shares.put(member, new LinkedHashSet<>()));
         for (UUID topic : group.topics()) {
@@ -36,7 +36,7 @@ public final class RangeAssignor implements Assignor {
                 next = end;
             }
         }
-        return new Shares(shares);
+        return new TargetAssignment(shares);
     }
 
     /** Static members first and by their names: those stay when their processes are replaced. */

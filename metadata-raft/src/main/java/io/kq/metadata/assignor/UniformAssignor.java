@@ -7,7 +7,7 @@ package io.kq.metadata.assignor;
 public final class UniformAssignor implements Assignor {
 
     @Override
-    public Shares assign(GroupSpec group) {
+    public TargetAssignment assign(GroupSpec group) {
         UniformSharing sharing = new UniformSharing(group);
         sharing.keepWhatMayStay();
         sharing.giveOutTheRest();

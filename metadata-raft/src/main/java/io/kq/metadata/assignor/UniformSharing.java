@@ -67,12 +67,12 @@ final class UniformSharing {
         }
     }
 
-    Shares shares() {
+    TargetAssignment shares() {
         Map<String, Set<TopicIdPartition>> result = new TreeMap<>();
         for (int i = 0; i < ids.size(); i++) {
             result.put(ids.get(i), shares.get(i).partitions());
         }
-        return new Shares(result);
+        return new TargetAssignment(result);
     }
 
     private int size(int member) {
@@ -83,7 +83,7 @@ final class UniformSharing {
     void keepWhatMayStay() {
         for (int i = 0; i < members.size(); i++) {
             List<TopicIdPartition> kept = new ArrayList<>();
-            for (TopicIdPartition had : members.get(i).share()) {
+            for (TopicIdPartition had : members.get(i).target()) {
                 UUID topic = had.topicId();
                 BitSet taken = given.get(topic);
                 if (taken != null

@@ -1,6 +1,6 @@
 package io.kq.metadata.classic;
 
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.classic.ConsumerProtocol.MemberAssignment;
 import io.kq.metadata.classic.ConsumerProtocol.MemberSubscription;
 import io.kq.metadata.group.ClassicGroup;
@@ -106,7 +106,7 @@ public final class GroupMigration {
                 "upgraded from a classic group",
                 Map.of(),
                 members,
-                new Shares(target));
+                new TargetAssignment(target));
     }
 
     /**

@@ -25,9 +25,9 @@ import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.TransactionRecord;
 import io.kq.protocol.SortedCopy;
@@ -60,11 +60,11 @@ final class ShardFromProto {
             case MEMBER_CHANGED -> new MemberChanged(group, member(proto.getMemberChanged()));
             case MEMBER_REMOVED -> new MemberRemoved(group, proto.getMemberRemoved().getMemberId());
             case SHARE_CHANGED ->
-                    new ShareChanged(
+                    new TargetChanged(
                             group,
                             proto.getShareChanged().getMemberId(),
                             partitions(proto.getShareChanged().getPartitionsList()));
-            case SHARE_REMOVED -> new ShareRemoved(group, proto.getShareRemoved().getMemberId());
+            case SHARE_REMOVED -> new TargetRemoved(group, proto.getShareRemoved().getMemberId());
             case STREAMS_GROUP_CHANGED ->
                     new StreamsGroupChanged(
                             group, StreamsCodec.decode(proto.getStreamsGroupChanged()));

@@ -30,9 +30,9 @@ import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShareGroupRecord;
 import io.kq.metadata.shard.TransactionRecord;
@@ -194,15 +194,15 @@ final class ShardToProto {
         }
 
         @Override
-        public io.kq.internal.v1.ShardRecord.Builder onShareChanged(ShareChanged record) {
+        public io.kq.internal.v1.ShardRecord.Builder onTargetChanged(TargetChanged record) {
             return proto.setShareChanged(
                     ShareChangedRecord.newBuilder()
                             .setMemberId(record.memberId())
-                            .addAllPartitions(partitions(record.share())));
+                            .addAllPartitions(partitions(record.partitions())));
         }
 
         @Override
-        public io.kq.internal.v1.ShardRecord.Builder onShareRemoved(ShareRemoved record) {
+        public io.kq.internal.v1.ShardRecord.Builder onTargetRemoved(TargetRemoved record) {
             return proto.setShareRemoved(
                     ShareRemovedRecord.newBuilder().setMemberId(record.memberId()));
         }

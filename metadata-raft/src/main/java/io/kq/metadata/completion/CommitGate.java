@@ -13,16 +13,20 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Delays a coordinator's commit markers while a restore point is cut. While all gates hold, every
- * commit is in all its partitions and groups or in none. Records and aborts never wait. Loop thread
- * only.
+ * Delays a coordinator's commit markers while a backup takes a restore point (a <em>cut</em>).
+ * While the gates of all coordinators are closed and no marker is in flight, every commit is in all
+ * its partitions and groups or in none. Records and aborts never wait. Used only on the
+ * coordinator's event loop.
  */
 public final class CommitGate {
 
-    /** For the markers in flight. If they are stuck, a hold would delay others in vain. */
+    /**
+     * How long to wait for the markers in flight. If they are stuck, closing the gate would delay
+     * other commits in vain.
+     */
     private static final Duration DRAIN_MAX = Duration.ofSeconds(5);
 
-    /** The controller reads all groups meanwhile. */
+    /** How long the gate may stay in WATCHING, while the controller reads all groups. */
     private static final Duration WATCH_MAX = Duration.ofMinutes(10);
 
     private enum State {
@@ -39,8 +43,12 @@ public final class CommitGate {
     /** Those of them that {@link #drained} waits for. */
     private final Set<String> awaited = new HashSet<>();
 
+    /** The groups of the commits that were admitted while WATCHING. */
     private final Set<String> groups = new TreeSet<>();
+
+    /** The commits that wait while HOLDING. */
     private final List<Runnable> held = new ArrayList<>();
+
     private CompletableFuture<Set<String>> drained = CompletableFuture.completedFuture(Set.of());
     private Cancellable expiry = () -> {};
     private State state = State.OPEN;

@@ -49,6 +49,8 @@ final class BrokerSessionTracker {
     private final Runnable onTransition;
     private final Optional<ReachabilityKeeper> reachability;
     private long lastTickNanos;
+
+    /** Delays the fencing of brokers that have not yet contacted this new controller. */
     private Takeover takeover = new Takeover(List.of(), FormerLeader.NONE.nodeId(), 0, 0);
 
     /**

@@ -71,6 +71,7 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
      */
     private volatile boolean active;
 
+    /** Is told of each election that compared the replicas' logs. */
     private volatile Consumer<MetadataRecord> comparisonObserver = election -> {};
 
     private record ActiveController(

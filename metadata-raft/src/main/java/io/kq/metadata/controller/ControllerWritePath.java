@@ -45,7 +45,10 @@ final class ControllerWritePath implements BatchQueue.Owner<PendingOperation<?>>
     private final ControllerPorts ports;
     private final ControllerConfig config;
     private final Runnable onUnknownOutcome;
+
+    /** Expires the responses that the image stores for retried requests. */
     private final RequestMemory requests;
+
     private final BatchQueue<PendingOperation<?>> queue;
 
     /** When the last batch was applied. */

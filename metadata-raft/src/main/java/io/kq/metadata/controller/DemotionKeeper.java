@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Demotes the brokers that report a slow disk, which moves leaderships and ISR memberships away
  * from them, and reinstates those that recover. It lives for one controller term. The demotion is
- * applied again each second, because the broker may have received new partitions, or have
- * substituted for a replica that is now back. Used only on the controller's event loop.
+ * applied again each second, because the broker may have received new partitions. It may also have
+ * stayed in an ISR that would have been too small without it, and can leave once another replica
+ * has rejoined. Used only on the controller's event loop.
  */
 final class DemotionKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(DemotionKeeper.class);
@@ -19,8 +20,13 @@ final class DemotionKeeper {
 
     private final ControllerWritePath writePath;
     private final BrokerDecisions decisions;
+
+    /** The latest disk condition that each broker has reported. */
     private final DiskReports reports;
+
     private long checkedNanos;
+
+    /** The number of queued operations. The next check waits until they have finished. */
     private int pending;
 
     DemotionKeeper(

@@ -41,7 +41,10 @@ final class PeriodicElections {
 
     private final ControllerWritePath writePath;
     private final Consumer<MetadataRecord> comparisonObserver;
+
+    /** Asks the running brokers for the state of their logs. */
     private final LogSurveys surveys;
+
     private final UncleanElector unclean;
     private final ComparisonLog comparisonLog = new ComparisonLog();
     private final long preferredDelayNanos;

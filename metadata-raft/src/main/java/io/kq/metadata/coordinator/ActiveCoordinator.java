@@ -69,7 +69,10 @@ final class ActiveCoordinator
     private final ConsumerGroups consumers;
     private final ClassicGroups classic;
     private final ShardTransactions transactions;
+
+    /** Handles transactional offset commits and their markers. */
     private final PendingOffsetCommits pendingOffsets;
+
     private final ShareGroups shareGroups;
     private final List<ShardService> services;
 
@@ -88,7 +91,10 @@ final class ActiveCoordinator
     /** When the next tick is due. */
     private long tickNanos;
 
+    /** Finds the groups that are affected by created, expanded or deleted topics. */
     private final TopicSweep topicSweep;
+
+    /** Updates groups after topics or ACLs have changed. */
     private final GroupReview review;
 
     /**

@@ -8,7 +8,11 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sessions and delayed assignments of a shard's consumer groups. Loop thread only. */
+/**
+ * Runs the timers of a coordination shard's consumer groups (KIP-848). It removes members whose
+ * sessions have expired, starts target assignments that were delayed, and sends committed
+ * assignments to the members. Used only on the coordinator's event loop.
+ */
 final class ConsumerGroups implements ShardService {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerGroups.class);
 

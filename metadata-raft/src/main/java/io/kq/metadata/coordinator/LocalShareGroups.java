@@ -15,7 +15,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** The share groups of one shard on this node. Futures complete on the coordinator's loop. */
+/**
+ * Serves share group requests on the node that leads their coordination shard. A deposed leader may
+ * have stale state, so reads and state-dependent errors wait until a log entry has confirmed the
+ * leadership. Futures complete on the coordinator's event loop.
+ */
 record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
     /**
      * Errors that depend on a group's state. A deposed coordinator could return them wrongly, so
@@ -88,9 +92,11 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
      * batch: two resets in one batch have the same state epoch, so readers must see only the last.
      */
     private CompletableFuture<ShardImage> committed() {
-        return loop.submit(ShardOperation.read(image -> true)).thenApply(led -> loop.committed());
+        return loop.submit(ShardOperation.read(image -> true))
+                .thenApply(stillLeader -> loop.committed());
     }
 
+    /** Delays an error in {@link #FROM_STATE} until this node has confirmed that it still leads. */
     private <R> CompletableFuture<R> confirmed(CompletableFuture<R> decided) {
         return decided.exceptionallyCompose(
                 failure ->
@@ -98,7 +104,8 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
                                         && FROM_STATE.contains(error.code())
                                 ? committed()
                                         .thenCompose(
-                                                led -> CompletableFuture.<R>failedFuture(failure))
+                                                stillLeader ->
+                                                        CompletableFuture.<R>failedFuture(failure))
                                 : CompletableFuture.<R>failedFuture(failure));
     }
 }

@@ -46,7 +46,10 @@ final class ShardBatchBuilder {
     private static final long BYTES_FULL = 1 << 19;
 
     private final GroupDecisions decisions;
+
+    /** Enforces the minimum interval between a group's target assignments. */
     private final AssignmentPacing pacing;
+
     private final Clock clock;
     private final long nowMillis;
     private final ShardImage before;

@@ -53,9 +53,15 @@ final class ShardTransactions implements ShardService {
     private final CoordinatorPorts ports;
     private final TransactionEnvironment environment;
     private final OperationQueue queue;
+
+    /** Writes the markers of transactions whose outcome is stored. */
     private final TransactionCompletions completions;
+
     private final TransactionDeadlines deadlines;
+
+    /** Batches the requests that add a transaction's first partitions into one log entry. */
     private final FirstWrites firstWrites;
+
     private long sweptNanos;
 
     /** Whether a rejection at the memory limit was logged since the last sweep. */
@@ -97,7 +103,7 @@ final class ShardTransactions implements ShardService {
 
     private void follow(Transaction transaction) {
         deadlines.follow(transaction.id(), transaction.status());
-        completions.follow(transaction);
+        completions.track(transaction);
     }
 
     /**

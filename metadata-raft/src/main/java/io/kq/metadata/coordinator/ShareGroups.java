@@ -15,7 +15,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The heartbeats and session timeouts of a shard's share groups. Loop thread only. */
+/**
+ * Handles the heartbeats of the share group members in one coordination shard, and removes members
+ * whose sessions expire. The session timers are only in memory, so a new coordinator starts them
+ * afresh. Used only on the coordinator's event loop.
+ */
 final class ShareGroups implements ShardService {
     private static final Logger LOG = LoggerFactory.getLogger(ShareGroups.class);
 

@@ -23,14 +23,24 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The transactions whose markers a coordinator is writing, and the requests that wait for them.
- * Waiting here spares clients the retries after CONCURRENT_TRANSACTIONS. Loop thread only.
+ * Writes the commit or abort markers of the transactions whose outcome a coordinator has stored. A
+ * request that needs the markers to be written, such as the first of the producer's next
+ * transaction, waits here for a short time. That spares the client the retries after
+ * CONCURRENT_TRANSACTIONS.
+ *
+ * <p>Commit markers first pass the {@link CommitGate}. The gate is normally open. A backup closes
+ * it briefly while it takes a restore point, so that the point has each commit in all its
+ * partitions or in none. Used only on the coordinator's event loop.
  */
 final class TransactionCompletions {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(2);
     private static final int WAITING_MAX = 100_000;
 
+    /**
+     * The writing of one transaction's markers, and the requests that wait for it, by ticket
+     * number.
+     */
     private record Completion(
             MarkerDelivery delivery, Map<Long, CompletableFuture<Void>> waiting) {}
 
@@ -58,7 +68,7 @@ final class TransactionCompletions {
      * Starts writing the transaction's markers if its committed state is PREPARE_COMMIT or
      * PREPARE_ABORT. In any other state, it stops tracking the transactional id.
      */
-    void follow(Transaction transaction) {
+    void track(Transaction transaction) {
         String id = transaction.id();
         if (!transaction.state().isCompleting()) {
             byId.remove(id);

@@ -34,8 +34,9 @@ public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
     record Source(String mirror, String topicId, int leaderEpoch) {}
 
     /**
-     * Creates or updates a mirror's definition. The link's generation is a version number: it must
-     * be 0 for a new mirror, and otherwise one above the stored one.
+     * Creates or updates a mirror's definition, its {@link MirrorLink}: the name, source cluster
+     * id, selection of what to copy, and state. The definition's generation is a version number: it
+     * must be 0 for a new mirror, and otherwise one above the stored one.
      */
     record PutLink(MirrorLink link) implements MirrorOperation {}
 

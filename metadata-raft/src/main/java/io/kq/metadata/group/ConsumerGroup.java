@@ -1,7 +1,7 @@
 package io.kq.metadata.group;
 
 import io.kq.metadata.assignor.Assignors;
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.metadata.streams.StreamsState;
 import io.kq.metadata.streams.TaskAssignor;
@@ -33,7 +33,7 @@ public record ConsumerGroup(
         String reason,
         Map<UUID, Integer> partitionCounts,
         SortedMap<String, GroupMember> members,
-        Shares target,
+        TargetAssignment target,
         Optional<StreamsState> streams)
         implements Group {
 
@@ -55,7 +55,7 @@ public record ConsumerGroup(
             String reason,
             Map<UUID, Integer> partitionCounts,
             SortedMap<String, GroupMember> members,
-            Shares target) {
+            TargetAssignment target) {
         this(id, epoch, reason, partitionCounts, members, target, Optional.empty());
     }
 
@@ -66,7 +66,8 @@ public record ConsumerGroup(
 
     /** Without members, continuing from the epoch of a group of another type. */
     public static ConsumerGroup empty(String id, int epoch) {
-        return new ConsumerGroup(id, epoch, "", Map.of(), new TreeMap<>(), new Shares(Map.of()));
+        return new ConsumerGroup(
+                id, epoch, "", Map.of(), new TreeMap<>(), new TargetAssignment(Map.of()));
     }
 
     @Override
@@ -100,7 +101,7 @@ public record ConsumerGroup(
         EMPTY,
         /** Somebody has to release something, or waits for it. */
         RECONCILING,
-        /** Each has its share. */
+        /** Each member owns its target assignment. */
         STABLE
     }
 

@@ -4,7 +4,7 @@ import io.kq.metadata.assignor.Assignor;
 import io.kq.metadata.assignor.Assignors;
 import io.kq.metadata.assignor.GroupSpec;
 import io.kq.metadata.assignor.GroupSpec.MemberSpec;
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.streams.StreamsJoin;
 import io.kq.metadata.streams.StreamsState;
 import io.kq.protocol.TopicIdPartition;
@@ -33,7 +33,7 @@ public final class GroupChange {
 
     private final ConsumerGroup before;
     private final SortedMap<String, GroupMember> members;
-    private Shares target;
+    private TargetAssignment target;
     private final List<String> reasons = new ArrayList<>();
     private final Set<UUID> goneTopics = new HashSet<>();
     private boolean joinedWithReset;
@@ -160,7 +160,7 @@ public final class GroupChange {
         Map<String, Set<TopicIdPartition>> shares = new HashMap<>(target.byMember());
         Set<TopicIdPartition> share = shares.remove(from);
         shares.put(to, share == null ? Set.of() : share);
-        target = new Shares(shares);
+        target = new TargetAssignment(shares);
     }
 
     /**
@@ -247,7 +247,7 @@ public final class GroupChange {
             int epoch = before.isEmpty() ? before.epoch() + 1 : before.epoch();
             return Optional.of(tasks.get().kept(epoch, reason));
         }
-        Shares kept = stillSubscribed(spec.members());
+        TargetAssignment kept = stillSubscribed(spec.members());
         return Optional.of(handedOver(group(before.epoch(), reason, spec.partitionCounts(), kept)));
     }
 
@@ -302,19 +302,19 @@ public final class GroupChange {
     }
 
     /** A member must not keep a topic that it has unsubscribed from, or that is deleted. */
-    private static Shares stillSubscribed(SortedMap<String, MemberSpec> specs) {
+    private static TargetAssignment stillSubscribed(SortedMap<String, MemberSpec> specs) {
         Map<String, Set<TopicIdPartition>> kept = new HashMap<>();
         specs.forEach(
                 (memberId, spec) -> {
-                    Set<TopicIdPartition> partitions = new TreeSet<>(spec.share());
+                    Set<TopicIdPartition> partitions = new TreeSet<>(spec.target());
                     partitions.removeIf(partition -> !spec.topics().contains(partition.topicId()));
                     kept.put(memberId, partitions);
                 });
-        return new Shares(kept);
+        return new TargetAssignment(kept);
     }
 
     private ConsumerGroup group(
-            int epoch, String reason, Map<UUID, Integer> counts, Shares shares) {
+            int epoch, String reason, Map<UUID, Integer> counts, TargetAssignment shares) {
         return new ConsumerGroup(before.id(), epoch, reason, counts, members, shares);
     }
 }

@@ -2,7 +2,7 @@ package io.kq.metadata.group;
 
 import static java.util.Objects.requireNonNull;
 
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.streams.MemberTasks;
 import io.kq.metadata.streams.StreamsProfile;
 import io.kq.metadata.streams.StreamsState;
@@ -139,7 +139,7 @@ final class StreamsChange {
                 reason,
                 partitionCounts,
                 moved,
-                new Shares(target),
+                new TargetAssignment(target),
                 Optional.of(state));
     }
 

@@ -31,7 +31,10 @@ final class TopicsTransition {
     private final MetadataImage before;
     private PSortedMap<String, TopicImage> topics;
     private PMap<UUID, String> names;
+
+    /** The partition totals and indexes, which are updated with each change. */
     private final SummaryChanges summary;
+
     private int defaultMinIsr;
 
     /**
@@ -40,7 +43,10 @@ final class TopicsTransition {
      */
     private final Map<String, List<PartitionImage>> editedPartitions = new TreeMap<>();
 
+    /** The names of the topics that a record was applied to. The net change may be none. */
     private final Set<String> touched = new TreeSet<>();
+
+    /** The ids of the deleted topics, including any that this batch also created. */
     private final Set<UUID> removed = new TreeSet<>();
 
     TopicsTransition(MetadataImage before) {
@@ -142,6 +148,7 @@ final class TopicsTransition {
         return true;
     }
 
+    /** Sets the state of a topic that is copied from another cluster. */
     boolean mirror(MirroredTopic state) {
         TopicImage topic = byId(state.topicId());
         if (topic == null) {
@@ -200,6 +207,7 @@ final class TopicsTransition {
         return summary.result();
     }
 
+    /** The names of the topics that exist now and are new or differ from the previous image. */
     Set<String> changed() {
         Set<String> changed = new TreeSet<>(touched);
         changed.removeIf(
@@ -210,6 +218,7 @@ final class TopicsTransition {
         return changed;
     }
 
+    /** The ids of the previous image's topics that were deleted. */
     Set<UUID> removed() {
         Set<UUID> deleted = new TreeSet<>(removed);
         deleted.removeIf(id -> !before.topicNames().containsKey(id));
@@ -226,8 +235,8 @@ final class TopicsTransition {
     }
 
     /**
-     * Marks for deletion the objects that exist only for the backup: those of all topics that are
-     * not tiered.
+     * Returns the object store's state with the objects of all untiered topics marked for deletion.
+     * Such topics have objects only for the continuous backup.
      */
     TiersImage withoutBackups(TiersImage tiers) {
         TiersImage left = tiers;

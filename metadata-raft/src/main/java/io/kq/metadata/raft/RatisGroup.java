@@ -73,6 +73,8 @@ public final class RatisGroup {
     private final ClientId clientId;
 
     private final AtomicLong nextCallId = new AtomicLong(1);
+
+    /** Watches for entries that stay uncommitted while this node leads. */
     private final CommitWatch commits =
             new CommitWatch(() -> writeRequest(Message.EMPTY), Clock.system());
 

@@ -64,8 +64,13 @@ public final class RatisQuorum implements AutoCloseable {
     private final Path directory;
     private final RaftPeers peers;
     private final ElectionTimeouts timeouts;
+
+    /** Starts an election at once when a leader's process is gone. */
     private final LeaderWatch leaders;
+
+    /** The state machine of each Raft group. */
     private final RatisMachines machines;
+
     private final String clusterId;
     private final ClientId clientId;
     private final RatisGroup metadata;

@@ -1,14 +1,14 @@
 package io.kq.metadata.shard;
 
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
 import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.streams.StreamsState;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -26,10 +26,18 @@ final class ConsumerTransition {
 
     private final String groupId;
     private final SortedMap<String, GroupMember> members;
+
+    /** The target assignment by member id (KIP-848). */
     private final Map<String, Set<TopicIdPartition>> target;
+
     private int epoch;
+
+    /** Why the group epoch was last increased. */
     private String reason;
+
     private Map<UUID, Integer> partitionCounts;
+
+    /** Present if the group is a streams group (KIP-1071). */
     private Optional<StreamsState> streams;
 
     ConsumerTransition(ConsumerGroup before) {
@@ -57,11 +65,11 @@ final class ConsumerTransition {
         members.remove(removed.memberId());
     }
 
-    void apply(ShareChanged changed) {
-        target.put(changed.memberId(), changed.share());
+    void apply(TargetChanged changed) {
+        target.put(changed.memberId(), changed.partitions());
     }
 
-    void apply(ShareRemoved removed) {
+    void apply(TargetRemoved removed) {
         target.remove(removed.memberId());
     }
 
@@ -71,6 +79,12 @@ final class ConsumerTransition {
 
     ConsumerGroup done() {
         return new ConsumerGroup(
-                groupId, epoch, reason, partitionCounts, members, new Shares(target), streams);
+                groupId,
+                epoch,
+                reason,
+                partitionCounts,
+                members,
+                new TargetAssignment(target),
+                streams);
     }
 }

@@ -1,14 +1,14 @@
 package io.kq.metadata.shard;
 
-import io.kq.metadata.assignor.Shares;
+import io.kq.metadata.assignor.TargetAssignment;
 import io.kq.metadata.group.ConsumerGroup;
 import io.kq.metadata.group.GroupMember;
 import io.kq.metadata.shard.ShardRecord.GroupChanged;
 import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.protocol.TopicIdPartition;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,16 +74,16 @@ public final class GroupRecords {
     }
 
     private static void addTargetChanges(
-            String id, Shares before, Shares after, List<ShardRecord> records) {
+            String id, TargetAssignment before, TargetAssignment after, List<ShardRecord> records) {
         Map<String, Set<TopicIdPartition>> previousTarget = before.byMember();
         previousTarget.keySet().stream()
                 .filter(member -> !after.byMember().containsKey(member))
-                .forEach(member -> records.add(new ShareRemoved(id, member)));
+                .forEach(member -> records.add(new TargetRemoved(id, member)));
         after.byMember()
                 .forEach(
                         (member, partitions) -> {
                             if (!partitions.equals(previousTarget.get(member))) {
-                                records.add(new ShareChanged(id, member, partitions));
+                                records.add(new TargetChanged(id, member, partitions));
                             }
                         });
     }

@@ -17,9 +17,9 @@ import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -90,13 +90,13 @@ final class GroupTransition implements ShardRecord.Visitor<GroupTransition> {
     }
 
     @Override
-    public GroupTransition onShareChanged(ShareChanged record) {
+    public GroupTransition onTargetChanged(TargetChanged record) {
         consumer().apply(record);
         return this;
     }
 
     @Override
-    public GroupTransition onShareRemoved(ShareRemoved record) {
+    public GroupTransition onTargetRemoved(TargetRemoved record) {
         consumer().apply(record);
         return this;
     }

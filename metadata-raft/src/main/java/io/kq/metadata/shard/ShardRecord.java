@@ -27,8 +27,8 @@ public sealed interface ShardRecord
                 ShardRecord.GroupRemoved,
                 ShardRecord.MemberChanged,
                 ShardRecord.MemberRemoved,
-                ShardRecord.ShareChanged,
-                ShardRecord.ShareRemoved,
+                ShardRecord.TargetChanged,
+                ShardRecord.TargetRemoved,
                 ShardRecord.StreamsGroupChanged,
                 ShardRecord.TopicsKnown,
                 ShardRecord.OffsetsCommitted,
@@ -54,9 +54,9 @@ public sealed interface ShardRecord
 
         R onMemberRemoved(MemberRemoved record);
 
-        R onShareChanged(ShareChanged record);
+        R onTargetChanged(TargetChanged record);
 
-        R onShareRemoved(ShareRemoved record);
+        R onTargetRemoved(TargetRemoved record);
 
         R onStreamsGroupChanged(StreamsGroupChanged record);
 
@@ -154,25 +154,28 @@ public sealed interface ShardRecord
         }
     }
 
-    /** A consumer group member has a new target assignment. This is unrelated to share groups. */
-    record ShareChanged(String groupId, String memberId, Set<TopicIdPartition> share)
+    /**
+     * A consumer group member has a new target assignment. It is stored as a {@code
+     * ShareChangedRecord}, which is unrelated to share groups.
+     */
+    record TargetChanged(String groupId, String memberId, Set<TopicIdPartition> partitions)
             implements ShardRecord {
-        public ShareChanged {
-            share = Set.copyOf(share);
+        public TargetChanged {
+            partitions = Set.copyOf(partitions);
         }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.onShareChanged(this);
+            return visitor.onTargetChanged(this);
         }
     }
 
     /** The target assignment of a removed consumer group member is deleted. */
-    record ShareRemoved(String groupId, String memberId) implements ShardRecord {
+    record TargetRemoved(String groupId, String memberId) implements ShardRecord {
 
         @Override
         public <R> R accept(Visitor<R> visitor) {
-            return visitor.onShareRemoved(this);
+            return visitor.onTargetRemoved(this);
         }
     }
 

@@ -19,9 +19,9 @@ import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsAdded;
 import io.kq.metadata.shard.ShardRecord.PendingOffsetsResolved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
 import io.kq.metadata.shard.ShardRecord.StreamsGroupChanged;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShareGroupRecord.ShareGroupAssignmentChanged;
 import io.kq.metadata.shard.ShareGroupRecord.ShareGroupChanged;
@@ -220,12 +220,12 @@ public final class ShardRecordSize {
         }
 
         @Override
-        public Long onShareChanged(ShareChanged record) {
-            return text(record.memberId()) + partitions(record.share());
+        public Long onTargetChanged(TargetChanged record) {
+            return text(record.memberId()) + partitions(record.partitions());
         }
 
         @Override
-        public Long onShareRemoved(ShareRemoved record) {
+        public Long onTargetRemoved(TargetRemoved record) {
             return text(record.memberId());
         }
 

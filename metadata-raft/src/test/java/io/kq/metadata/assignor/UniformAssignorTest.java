@@ -22,7 +22,7 @@ class UniformAssignorTest {
 
     private final Map<UUID, Integer> topics = new HashMap<>();
     private final TreeMap<String, Set<UUID>> members = new TreeMap<>();
-    private Shares shares = new Shares(Map.of());
+    private TargetAssignment shares = new TargetAssignment(Map.of());
 
     private void join(String member, UUID... subscribed) {
         members.put(member, Set.of(subscribed));
@@ -36,7 +36,7 @@ class UniformAssignorTest {
 
     /** Partitions that another member than before has. */
     private int assign() {
-        Shares before = shares;
+        TargetAssignment before = shares;
         shares = new UniformAssignor().assign(group());
         int moved = 0;
         for (String member : before.byMember().keySet()) {
@@ -95,7 +95,7 @@ class UniformAssignorTest {
         join("m2", A);
         join("m3", A);
         assign();
-        Shares before = shares;
+        TargetAssignment before = shares;
         members.remove("m2");
         assertThat(assign()).isEqualTo(4);
         assertThat(shares.of("m1")).containsAll(before.of("m1"));
@@ -138,7 +138,7 @@ class UniformAssignorTest {
         join("m2", A, B);
         join("m3", B, C);
         shares =
-                new Shares(
+                new TargetAssignment(
                         Map.of(
                                 "m1", partitions(A, 0, 1, 2),
                                 "m2", union(partitions(A, 3), partitions(B, 0)),
@@ -161,7 +161,7 @@ class UniformAssignorTest {
             RandomSource random = RandomSource.seeded(seed);
             topics.clear();
             members.clear();
-            shares = new Shares(Map.of());
+            shares = new TargetAssignment(Map.of());
             for (int step = 0; step < 20; step++) {
                 change(random);
                 assign();

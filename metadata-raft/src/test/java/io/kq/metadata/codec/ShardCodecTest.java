@@ -36,8 +36,8 @@ import io.kq.metadata.shard.ShardRecord.MemberChanged;
 import io.kq.metadata.shard.ShardRecord.MemberRemoved;
 import io.kq.metadata.shard.ShardRecord.OffsetsCommitted;
 import io.kq.metadata.shard.ShardRecord.OffsetsRemoved;
-import io.kq.metadata.shard.ShardRecord.ShareChanged;
-import io.kq.metadata.shard.ShardRecord.ShareRemoved;
+import io.kq.metadata.shard.ShardRecord.TargetChanged;
+import io.kq.metadata.shard.ShardRecord.TargetRemoved;
 import io.kq.metadata.shard.ShardRecord.TopicsKnown;
 import io.kq.metadata.shard.ShardRecordSize;
 import io.kq.metadata.shard.ShareGroupRecord;
@@ -89,7 +89,7 @@ class ShardCodecTest {
                                     Map.of(A0, 2),
                                     Map.of(A1, 1))),
                     new MemberRemoved("g", "n"),
-                    new ShareChanged("g", "m", Set.of(A0, A1)),
+                    new TargetChanged("g", "m", Set.of(A0, A1)),
                     new ShardRecord.StreamsGroupChanged(
                             "g",
                             Optional.of(
@@ -102,7 +102,7 @@ class ShardCodecTest {
                                                             "keyed")),
                                             "denied",
                                             "m"))),
-                    new ShareRemoved("g", "n"),
+                    new TargetRemoved("g", "n"),
                     new TopicsKnown(
                             "g",
                             new KnownTopics(

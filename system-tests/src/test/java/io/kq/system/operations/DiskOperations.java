@@ -112,8 +112,8 @@ final class DiskOperations {
 
     private void restore(NodeProcess node, Path copy) {
         long lost =
-                new ReplicaFiles(load, node.dataDirectory()).endOffsetSum()
-                        - new ReplicaFiles(load, copy).endOffsetSum();
+                new QueuedReplicaIo(load, node.dataDirectory()).endOffsetSum()
+                        - new QueuedReplicaIo(load, copy).endOffsetSum();
         assertThat(lost).as("records that the copy lacks").isPositive();
         FileTrees.delete(node.dataDirectory());
         FileTrees.copy(copy, node.dataDirectory());
@@ -166,7 +166,7 @@ final class DiskOperations {
     }
 
     private void dropUnsynced(NodeProcess node) throws IOException {
-        long lost = new ReplicaFiles(load, node.dataDirectory()).dropUnsynced();
+        long lost = new QueuedReplicaIo(load, node.dataDirectory()).dropUnsynced();
         assertThat(lost).as("records that were not synced").isPositive();
         load.tookEffect("the node lost " + lost + " records");
     }

@@ -1,7 +1,7 @@
 package io.kq.broker.compaction;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -135,7 +135,7 @@ public final class LogCleaner implements AutoCloseable {
                             .log()
                             .compact(
                                     partition.policy(),
-                                    new CompactionMeans(settings.keyMapBytes(), this::took),
+                                    new CompactionResources(settings.keyMapBytes(), this::took),
                                     partition.committedEnd(),
                                     clock.epochMillis());
             Optional<CompactionReport> progress = report.filter(r -> r.toOffset() > r.fromOffset());

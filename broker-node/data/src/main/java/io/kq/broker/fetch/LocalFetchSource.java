@@ -44,6 +44,8 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     private final Runnable wake;
     private final ReadThreads background;
     private final UnpackBudget budget;
+
+    /** Moves the subscription to a thread that may decompress large batches. */
     private final DecompressionHandoff handoff;
 
     // The non-volatile fields below are confined to the thread that drains the session.
@@ -56,6 +58,7 @@ final class LocalFetchSource implements CreditedSource, PartitionWatcher {
     /** A slice that starts with a large batch and waits for {@link #handoff}. It holds no heap. */
     private @Nullable LogSlice deferred;
 
+    /** Loads records from the disk into the page cache, on a background thread. */
     private @Nullable ColdRead coldRead;
 
     /** The rest of a cold read that was verified, but was too large to send at once. */

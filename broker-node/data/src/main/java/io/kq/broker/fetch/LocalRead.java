@@ -6,8 +6,8 @@ import io.kq.broker.partition.ReadReplica;
 public record LocalRead(FetchTarget target, ReadReplica replica) {
 
     /** Whether a read would now return records or an error. */
-    public boolean hasNews() {
-        return step().hasNews();
+    public boolean hasRecordsOrError() {
+        return step().hasRecordsOrError();
     }
 
     /** Whether the target's offset is read from remote storage. */

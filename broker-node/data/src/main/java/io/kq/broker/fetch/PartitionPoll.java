@@ -47,17 +47,18 @@ public final class PartitionPoll<R> {
         default void unwatch(PartitionWatcher poll) {}
 
         /** Whether a partition has records or an error. */
-        boolean hasNews();
+        boolean hasRecordsOrError();
 
         /** Whether the next read needs a background thread. */
-        boolean mayBlock(boolean last);
+        boolean mayBlock(boolean waitExpired);
 
         /**
          * Returns the result, or empty if the poll should keep waiting.
          *
-         * @param last whether the wait time has expired, in which case there must be a result
+         * @param waitExpired whether the wait time has expired, in which case there must be a
+         *     result
          */
-        Optional<R> read(boolean last, boolean inBackground);
+        Optional<R> read(boolean waitExpired, boolean inBackground);
 
         /** Releases a result that the poll no longer needs. */
         void discard(R result);
@@ -140,15 +141,15 @@ public final class PartitionPoll<R> {
             return;
         }
         try {
-            boolean last = expired;
-            if (!pass.mayBlock(last)) {
-                completeOrWait(pass.read(last, false));
+            boolean waitExpired = expired;
+            if (!pass.mayBlock(waitExpired)) {
+                completeOrWait(pass.read(waitExpired, false));
                 return;
             }
             reading = true;
             retryAfterRead = false;
             var unused =
-                    CompletableFuture.supplyAsync(() -> pass.read(last, true), background)
+                    CompletableFuture.supplyAsync(() -> pass.read(waitExpired, true), background)
                             .whenComplete(this::onBackgroundRead);
         } catch (RuntimeException bug) {
             fail(bug);
@@ -196,7 +197,7 @@ public final class PartitionPoll<R> {
             }
         }
         pass.watch(watcher);
-        if (missed || pass.hasNews()) {
+        if (missed || pass.hasRecordsOrError()) {
             attempt();
         }
     }

@@ -54,8 +54,8 @@ record ReadStep(
     }
 
     /** Whether the read would return records or an error. Never blocks. */
-    boolean hasNews() {
-        return knowsNewerLeader() || log().hasNews(offset, isolation);
+    boolean hasRecordsOrError() {
+        return knowsNewerLeader() || log().hasRecordsOrError(offset, isolation);
     }
 
     /**

@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads all partitions of a unary gRPC fetch, once for each attempt of its {@link PartitionPoll}.
- * It copies records to the heap as soon as one partition has data or an error. It always reads on a
- * background thread, because it may have to decompress them.
+ * Reads all partitions of a unary gRPC fetch, once for each attempt of its {@link PartitionPoll}. A
+ * poll makes an attempt whenever a partition changes, and a final one when the fetch's wait time
+ * expires. An attempt copies records to the heap as soon as one partition has data or an error. It
+ * always reads on a background thread, because it may have to decompress them.
  *
  * @param bytesMax the limit for all partitions together
  */
@@ -30,17 +31,17 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
     }
 
     @Override
-    public boolean hasNews() {
-        return parts.stream().anyMatch(LocalRead::hasNews);
+    public boolean hasRecordsOrError() {
+        return parts.stream().anyMatch(LocalRead::hasRecordsOrError);
     }
 
     @Override
-    public boolean mayBlock(boolean last) {
-        return last || hasNews();
+    public boolean mayBlock(boolean waitExpired) {
+        return waitExpired || hasRecordsOrError();
     }
 
     @Override
-    public Optional<List<PartitionRead>> read(boolean last, boolean inBackground) {
+    public Optional<List<PartitionRead>> read(boolean waitExpired, boolean inBackground) {
         if (!inBackground) {
             return Optional.empty();
         }
@@ -48,7 +49,7 @@ record RecordPass(List<LocalRead> parts, long bytesMax, UnpackBudget budget)
         boolean downloading =
                 parts.stream().anyMatch(LocalRead::isRemote)
                         && reads.stream().allMatch(RecordPass::isEmpty);
-        return downloading && !last ? Optional.empty() : Optional.of(reads);
+        return downloading && !waitExpired ? Optional.empty() : Optional.of(reads);
     }
 
     private static boolean isEmpty(PartitionRead read) {

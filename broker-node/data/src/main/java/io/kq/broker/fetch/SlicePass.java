@@ -19,12 +19,12 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
     }
 
     @Override
-    public boolean hasNews() {
-        return requests.stream().anyMatch(SliceRequest::hasNews);
+    public boolean hasRecordsOrError() {
+        return requests.stream().anyMatch(SliceRequest::hasRecordsOrError);
     }
 
     @Override
-    public boolean mayBlock(boolean last) {
+    public boolean mayBlock(boolean waitExpired) {
         long roomBytes = limits.bytesMax();
         for (SliceRequest request : requests) {
             int bytesMax = request.bytesWithin(limits);
@@ -37,8 +37,8 @@ record SlicePass(List<SliceRequest> requests, PollLimits limits, ReadAhead ahead
     }
 
     @Override
-    public Optional<List<SliceRead>> read(boolean last, boolean inBackground) {
-        return new SliceReader(requests, limits, ahead, inBackground).read(last);
+    public Optional<List<SliceRead>> read(boolean waitExpired, boolean inBackground) {
+        return new SliceReader(requests, limits, ahead, inBackground).read(waitExpired);
     }
 
     @Override

@@ -31,7 +31,10 @@ final class SliceReader {
 
     private final List<SliceRequest> requests;
     private final PollLimits limits;
+
+    /** Reads a lagging consumer's next slices while it processes its last response. */
     private final @Nullable ReadAhead ahead;
+
     private final boolean inBackground;
     private final List<SliceRead> reads;
 
@@ -65,12 +68,12 @@ final class SliceReader {
     /**
      * Returns a read for each request, or empty if the poll should keep waiting.
      *
-     * @param last whether the poll's wait time has expired
+     * @param waitExpired whether the poll's wait time has expired
      */
-    Optional<List<SliceRead>> read(boolean last) {
+    Optional<List<SliceRead>> read(boolean waitExpired) {
         boolean returned = false;
         try {
-            boolean ready = last;
+            boolean ready = waitExpired;
             long bytesTowardsMin = 0;
             for (SliceRequest request : requests) {
                 SliceRead read = read(request);

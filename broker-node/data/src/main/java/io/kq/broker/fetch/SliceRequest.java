@@ -21,8 +21,9 @@ public record SliceRequest(
     }
 
     /** Whether a read would return records or an error. */
-    boolean hasNews() {
-        return offset < replica.reads().committedWatermarks().end(isolation) || step().hasNews();
+    boolean hasRecordsOrError() {
+        return offset < replica.reads().committedWatermarks().end(isolation)
+                || step().hasRecordsOrError();
     }
 
     /** The partition's size limit if it is the first one with data in the response. */

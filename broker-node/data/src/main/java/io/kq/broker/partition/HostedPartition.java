@@ -6,13 +6,13 @@ import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderCore;
 import io.kq.broker.partition.core.leader.LeaderState;
 import io.kq.broker.partition.core.leader.LeaderTerm;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.core.role.ReplicaState;
 import io.kq.broker.partition.core.role.RoleChange;
 import io.kq.broker.partition.core.role.RoleChange.Activity;
-import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.follower.LeaderLinks;
 import io.kq.broker.partition.follower.PartitionFollower;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.broker.partition.isr.Proposals;
 import io.kq.log.DisplacedRecords;
 import io.kq.log.LogConfig;
@@ -39,8 +39,13 @@ import org.slf4j.LoggerFactory;
  * One replica on this node: its log, and its {@link PartitionLeader} or {@link PartitionFollower}.
  * It executes the role changes that {@link RoleChange} decides.
  *
- * <p>Only the registry's event loop modifies it; {@link #close} and {@link #remember} also run
- * after that loop has ended. Getters such as {@link #leader} may be called from any thread.
+ * <p>Blocking disk I/O, such as opening or truncating the log, runs on other threads, one task at a
+ * time. After each task the {@link PartitionRegistry} calls {@link #takeRole} again, so a role
+ * change proceeds in steps.
+ *
+ * <p>Only the registry's event loop modifies it; {@link #close} and {@link #updateCheckpointEntry}
+ * also run after that loop has ended. Getters such as {@link #leader} may be called from any
+ * thread.
  *
  * <p>Invariants: it never leads and follows at once, and leads only in the epoch in which the image
  * elects this node (invariant R16 in docs/internals/invariants.md).
@@ -51,10 +56,10 @@ final class HostedPartition {
     private static final Duration REFETCH_INTERVAL = Duration.ofHours(1);
 
     private final TopicPartition name;
-    private final Surroundings context;
+    private final Services context;
 
-    /** Completes when all queued file work has finished. New work is chained to it. */
-    private CompletableFuture<?> files;
+    /** Completes when all queued disk I/O has finished. New work is chained to it. */
+    private CompletableFuture<?> pendingIo;
 
     /** Null until it is open. */
     private volatile @Nullable PartitionLog log;
@@ -67,19 +72,28 @@ final class HostedPartition {
     /** The state as of the last role change or checkpoint. {@link #state()} is current. */
     private volatile ReplicaState savedState;
 
+    /** Makes the durable writes that must precede leading. */
     private final LeaderPreparation preparation;
+
+    /** The partition's records in the object store, if it has any. */
     private final PartitionTier tier;
-    private final TierAlignment alignment;
+
+    /** Before this replica leads, makes its log agree with the records in the object store. */
+    private final TierAlignment tierAlignment;
 
     private volatile int leaderEpoch = -1;
 
     /** Null while this node does not follow. */
     private volatile @Nullable PartitionFollower follower;
 
+    /** Whether the log failed to open, is damaged, or has hit a bug. */
     private volatile boolean failed;
-    private volatile boolean stopped;
+
+    /** Whether the failure was a bug. The replica then stays out of service until a restart. */
+    private volatile boolean stoppedByBug;
+
     private long nextRefetchNanos;
-    private final FailureReport report;
+    private final FailureReport failureReport;
 
     private volatile @Nullable PartitionLeader leader;
     private volatile RejectedException unavailable;
@@ -91,7 +105,7 @@ final class HostedPartition {
      * @param leaders the replication streams to other nodes
      * @param core the leaders' state machine
      */
-    record Surroundings(
+    record Services(
             int nodeId,
             Clock clock,
             EventLoop timers,
@@ -99,22 +113,24 @@ final class HostedPartition {
             Proposals proposals,
             LeaderCore core) {}
 
-    /** Creates a replica without an open log. Its file work starts when {@code files} completes. */
+    /**
+     * Creates a replica without an open log. Its disk I/O starts when {@code pendingIo} completes.
+     */
     HostedPartition(
             TopicPartition name,
-            Surroundings context,
-            CompletableFuture<?> files,
-            ReplicaMemory memory,
+            Services context,
+            CompletableFuture<?> pendingIo,
+            CheckpointEntry checkpointed,
             PartitionTier tier) {
-        this.savedState = ReplicaState.of(memory);
+        this.savedState = ReplicaState.of(checkpointed);
         this.name = name;
         this.context = context;
-        this.files = files;
+        this.pendingIo = pendingIo;
         this.nextRefetchNanos = context.clock().nanoTime();
         this.preparation = new LeaderPreparation(name, context.timers(), context.proposals());
         this.tier = tier;
-        this.report = new FailureReport(name, context.leaders(), context.timers());
-        this.alignment = new TierAlignment(name, tier, context.timers(), this::onLogRestarted);
+        this.failureReport = new FailureReport(name, context.leaders(), context.timers());
+        this.tierAlignment = new TierAlignment(name, tier, context.timers(), this::onLogRestarted);
         this.unavailable = notReady("is opening its log of ");
     }
 
@@ -140,7 +156,7 @@ final class HostedPartition {
         checkOnLoop();
         leaderEpoch = epoch;
         preparation.setLeaderEpoch(epoch);
-        alignment.setLeaderEpoch(epoch);
+        tierAlignment.setLeaderEpoch(epoch);
     }
 
     PartitionTier tier() {
@@ -150,7 +166,7 @@ final class HostedPartition {
     /** Whether its log is being truncated or replaced. Any thread. */
     boolean isChangingLog() {
         PartitionFollower following = follower;
-        return alignment.isRestarting() || (following != null && following.isChangingFiles());
+        return tierAlignment.isRestarting() || (following != null && following.isChangingFiles());
     }
 
     private void onLogRestarted(PartitionLog newLog) {
@@ -182,14 +198,18 @@ final class HostedPartition {
         return unavailable;
     }
 
-    /** Completes when the file work that was queued so far has finished. */
-    CompletableFuture<?> files() {
-        return files;
+    /** Completes when the disk I/O that was queued so far has finished. */
+    CompletableFuture<?> pendingIo() {
+        return pendingIo;
     }
 
-    void filesBusyUntil(CompletableFuture<?> done) {
+    /**
+     * Makes later disk I/O wait for {@code done}, which the caller has chained to {@link
+     * #pendingIo()}.
+     */
+    void setPendingIo(CompletableFuture<?> done) {
         checkOnLoop();
-        files = done;
+        pendingIo = done;
     }
 
     /** Records that the log is open, possibly after attempts that failed on a full disk. */
@@ -197,7 +217,7 @@ final class HostedPartition {
         checkOnLoop();
         log = opened;
         failed = false;
-        report.end();
+        failureReport.end();
         flush = config.flush();
         compacted = config.compacted();
         unavailable = notReady("is becoming the leader of ");
@@ -213,8 +233,12 @@ final class HostedPartition {
         return following == null ? savedState : savedState.following(following.state());
     }
 
-    /** Updates and returns the replica's entry in the replication checkpoint. */
-    ReplicaMemory remember(int nodeId, PartitionImage partition, MetadataImage image) {
+    /**
+     * Updates and returns the replica's entry in the replication checkpoint file: its high
+     * watermark, and the outages of other replicas that it has seen.
+     */
+    CheckpointEntry updateCheckpointEntry(
+            int nodeId, PartitionImage partition, MetadataImage image) {
         log().ifPresent(
                         open ->
                                 savedState =
@@ -243,21 +267,24 @@ final class HostedPartition {
         return failed;
     }
 
-    /** Whether the log is opening, open or out of service. Any thread. */
+    /**
+     * Whether the log is opening, open or out of service. HALTED means that following the leader
+     * would truncate committed records, and STOPPED that the replica has hit a bug. Any thread.
+     */
     ReplicaCondition condition() {
         PartitionFollower following = follower;
         if (following != null && following.isHalted()) {
             return ReplicaCondition.HALTED;
         }
         if (failed) {
-            return stopped ? ReplicaCondition.STOPPED : ReplicaCondition.FAILED;
+            return stoppedByBug ? ReplicaCondition.STOPPED : ReplicaCondition.FAILED;
         }
         return log().isPresent() ? ReplicaCondition.OPEN : ReplicaCondition.OPENING;
     }
 
     /** Reports this replica's failure to its leader. */
     FailureReport failureReport() {
-        return report;
+        return failureReport;
     }
 
     /**
@@ -268,13 +295,13 @@ final class HostedPartition {
      * @return whether it was reset
      */
     boolean tryResetForRefetch() {
-        if (stopped || context.clock().nanoTime() - nextRefetchNanos < 0) {
+        if (stoppedByBug || context.clock().nanoTime() - nextRefetchNanos < 0) {
             return false;
         }
         nextRefetchNanos = context.clock().nanoTime() + REFETCH_INTERVAL.toNanos();
         savedState = savedState.withoutLog();
         failed = false;
-        report.end();
+        failureReport.end();
         unavailable = notReady("is opening its log of ");
         return true;
     }
@@ -290,7 +317,7 @@ final class HostedPartition {
             return;
         }
         if (opened.breaker().isTripped()) {
-            stopped = true;
+            stoppedByBug = true;
             opened.breaker().reason().ifPresent(this::fail);
         } else if (leader == null) {
             opened.damage()
@@ -326,7 +353,7 @@ final class HostedPartition {
     }
 
     /**
-     * Moves the replica towards the role that the image gives it. If file work must finish first,
+     * Moves the replica towards the role that the image gives it. If disk I/O must finish first,
      * this returns early, and the registry calls it again afterwards.
      *
      * @param notLeader the error for requests while this replica does not lead
@@ -334,7 +361,7 @@ final class HostedPartition {
     void takeRole(
             PartitionImage partition,
             Supplier<IsrView> isr,
-            FollowerFiles roleFiles,
+            ReplicaIo io,
             RejectedException notLeader,
             int metadataVersion) {
         checkOnLoop();
@@ -363,29 +390,29 @@ final class HostedPartition {
                         }
                         case FOLLOW -> {
                             unavailable = notLeader;
-                            alignment.checkStoreAsFollower();
-                            followerOf(opened, roleFiles).follow(leaderToFollow);
+                            tierAlignment.checkStoreAsFollower();
+                            followerOf(opened, io).follow(leaderToFollow);
                             yield false;
                         }
                         case STOP_FOLLOWING ->
-                                stopFollowing(followerOf(opened, roleFiles), leaderToFollow);
+                                stopFollowing(followerOf(opened, io), leaderToFollow);
                         case WAIT -> false;
                         case ALIGN_WITH_TIER -> {
                             unavailable = notReady("is becoming the leader of ");
-                            alignment.begin(opened, roleFiles);
+                            tierAlignment.begin(opened, io);
                             yield false;
                         }
-                        case SAVE_MARK -> {
+                        case SAVE_HISTORY_MARK -> {
                             unavailable = notReady("is becoming the leader of ");
                             savedState = savedState.triedMark(partition.leaderEpoch());
-                            preparation.saveMark(opened.history(), roleFiles);
+                            preparation.saveMark(opened.history(), io);
                             yield false;
                         }
                         case ANNOUNCE_LATE_COMMIT -> {
                             preparation.announce(
                                     RoleChange.lateCommit(
                                             opened.partition(), partition.leaderEpoch(), isr.get()),
-                                    roleFiles);
+                                    io);
                             yield false;
                         }
                         case LEAD, KEEP_LEADING -> {
@@ -400,8 +427,8 @@ final class HostedPartition {
         return new Activity(
                 leader == null ? -1 : leader.leaderEpoch(),
                 follower != null,
-                preparation.isMarking() || alignment.isRestarting(),
-                alignment.isNeeded());
+                preparation.isMarking() || tierAlignment.isRestarting(),
+                tierAlignment.isNeeded());
     }
 
     private void lead(PartitionLog opened, PartitionImage partition, IsrView isr) {
@@ -410,10 +437,10 @@ final class HostedPartition {
                 partition.leader(), context.nodeId(), "elected node == this node", name);
         PartitionLeader current = leader;
         if (current == null) {
-            alignment.end();
+            tierAlignment.end();
             current = createLeader(opened, partition.leaderEpoch(), partition.history(), isr);
             current.reads().setTier(tier);
-            current.setWriteBlock(alignment.writeBlock());
+            current.setWriteBlock(tierAlignment.writeBlock());
             LOGGER.info(
                     "Became leader partition={} leaderEpoch={} logEndOffset={}",
                     name,
@@ -439,7 +466,7 @@ final class HostedPartition {
         return true;
     }
 
-    private PartitionFollower followerOf(PartitionLog opened, FollowerFiles roleFiles) {
+    private PartitionFollower followerOf(PartitionLog opened, ReplicaIo io) {
         Invariant.check(leader == null, "a leader would follow %s", name);
         PartitionFollower following = follower;
         if (following == null) {
@@ -450,7 +477,7 @@ final class HostedPartition {
                             savedState.asFollower(
                                     PartitionFollower.endsOf(opened), flush == Flush.FSYNC),
                             context.leaders(),
-                            roleFiles,
+                            io,
                             context.clock(),
                             context.timers());
             following.serve(standIn);
@@ -511,7 +538,7 @@ final class HostedPartition {
     /** Ends the current role, because the replica is removed or has failed, or the node stops. */
     void close(RejectedException reason) {
         resign(reason);
-        report.end();
+        failureReport.end();
         PartitionFollower following = follower;
         if (following != null) {
             following.close();

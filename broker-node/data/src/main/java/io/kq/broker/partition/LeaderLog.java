@@ -432,7 +432,7 @@ public final class LeaderLog {
     }
 
     /** Whether a fetch at {@code offset} would return records or an error, rather than wait. */
-    public boolean hasNews(long offset, Isolation isolation) {
+    public boolean hasRecordsOrError(long offset, Isolation isolation) {
         return endReason != null
                 || offset < readableEnd(isolation)
                 || offset < logStartOffset()

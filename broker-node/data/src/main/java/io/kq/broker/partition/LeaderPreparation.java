@@ -1,7 +1,7 @@
 package io.kq.broker.partition;
 
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
-import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.broker.partition.isr.Proposals;
 import io.kq.log.LogHistory;
 import io.kq.metadata.decision.IsrProposal;
@@ -15,14 +15,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Performs the durable writes that an elected replica needs before it leads, so that a later
- * election can compare logs correctly. There are two. The <em>history mark</em> is a record saved
- * with the log that names the leader epoch whose history the log belongs to. A <em>late commit</em>
- * is announced to the controller if this leader may commit old records at offsets where a leader in
- * between wrote others. See rules 45 to 48 in docs/internals/replication.md.
+ * Performs the two durable writes that an elected replica may need before it leads. If all in-sync
+ * replicas later crash, the controller elects a leader by comparing their logs, and the epochs of
+ * the batches alone do not always show which log has the committed records.
  *
- * <p>Runs on the registry's event loop. The registry re-evaluates the replica's role whenever file
- * work finishes.
+ * <p>First, the replica saves a {@link HistoryMark}: a small file beside the log, which says that
+ * this log reached the start of this leader epoch, even if no batch of the epoch is ever appended.
+ *
+ * <p>Second, it may have uncommitted records of an old epoch, at offsets where the leader of an
+ * epoch that it missed wrote other records. Committing them now is a <em>late commit</em>. That
+ * other leader's log would look newer and yet lack them, so the replica first has the controller
+ * record the late commit. Rules 45 to 48 in docs/internals/replication.md have the details.
+ *
+ * <p>Runs on the event loop of the {@link PartitionRegistry}, which re-evaluates the replica's role
+ * after each of its disk I/O tasks.
  */
 final class LeaderPreparation {
 
@@ -68,10 +74,10 @@ final class LeaderPreparation {
      * Saves the history mark for the current leader epoch. If the disk is full, the replica leads
      * without it and the save is retried.
      */
-    void saveMark(LogHistory history, FollowerFiles files) {
+    void saveMark(LogHistory history, ReplicaIo io) {
         int epoch = leaderEpoch;
         marking = true;
-        files.run(
+        io.run(
                 () -> {
                     try {
                         history.save(HistoryMark.reaching(epoch));
@@ -82,36 +88,36 @@ final class LeaderPreparation {
                                 name,
                                 epoch,
                                 e.getMessage());
-                        retryLater(e, history, epoch, files);
+                        retryLater(e, history, epoch, io);
                     }
                     marking = false;
                 });
     }
 
     private void retryLater(
-            RejectedException failure, LogHistory history, int epoch, FollowerFiles files) {
+            RejectedException failure, LogHistory history, int epoch, ReplicaIo io) {
         // Only a full disk can recover without a restart.
         if (failure.code() == ErrorCode.DISK_FULL) {
-            timers.schedule(MARK_RETRY, () -> files.run(() -> retry(history, epoch, files)));
+            timers.schedule(MARK_RETRY, () -> io.run(() -> retry(history, epoch, io)));
         }
     }
 
-    private void retry(LogHistory history, int epoch, FollowerFiles files) {
+    private void retry(LogHistory history, int epoch, ReplicaIo io) {
         if (epoch != leaderEpoch) {
             return;
         }
         try {
             history.retryFailedSave();
         } catch (RejectedException e) {
-            retryLater(e, history, epoch, files);
+            retryLater(e, history, epoch, io);
         }
     }
 
     /**
-     * Sends the proposal once per partition epoch. After a failure, empty file work makes the
-     * registry re-evaluate the role, and so call this again.
+     * Asks the controller to record a late commit, once per partition epoch. Unless it accepts, the
+     * request is repeated after a backoff.
      */
-    void announce(IsrProposal lateCommit, FollowerFiles files) {
+    void announce(IsrProposal lateCommit, ReplicaIo io) {
         if (announcedAt == lateCommit.partitionEpoch()) {
             return;
         }
@@ -120,15 +126,16 @@ final class LeaderPreparation {
                 lateCommit,
                 outcome -> {
                     if (outcome != Outcome.TAKEN) {
-                        timers.schedule(ANNOUNCEMENT_RETRY, () -> forget(lateCommit, files));
+                        timers.schedule(ANNOUNCEMENT_RETRY, () -> announceAgain(lateCommit, io));
                     }
                 });
     }
 
-    private void forget(IsrProposal failed, FollowerFiles files) {
+    private void announceAgain(IsrProposal failed, ReplicaIo io) {
         if (announcedAt == failed.partitionEpoch()) {
             announcedAt = -1;
-            files.run(() -> {});
+            // After any task the registry re-evaluates the role, which calls announce again.
+            io.run(() -> {});
         }
     }
 }

@@ -30,7 +30,11 @@ public final class LogHolds {
     static final LogHolds NONE = new LogHolds();
 
     private final List<Holder> holders = new CopyOnWriteArrayList<>();
+
+    /** The holds that limited each leader's last retention plan, for {@link #status}. */
     private final Map<PartitionLeader, List<HoldStatus>> onRetention = new ConcurrentHashMap<>();
+
+    /** The same for each leader's last compaction plan. */
     private final Map<PartitionLeader, List<HoldStatus>> onCompaction = new ConcurrentHashMap<>();
 
     LogHolds(Holder... builtIn) {
@@ -45,7 +49,11 @@ public final class LogHolds {
         holders.add(holder);
     }
 
-    /** Whether every holder allows the batch to be appended without {@link #prepare}. */
+    /**
+     * Whether the batch can be appended at once. If not, the produce request must wait for {@link
+     * #prepare}. For example, before a topic's first record with a delivery time is appended, the
+     * metadata must say that such records are kept, or a later leader's retention could delete it.
+     */
     public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
         for (Holder holder : holders) {
             if (!holder.isPrepared(leader, batch)) {
@@ -55,7 +63,10 @@ public final class LogHolds {
         return true;
     }
 
-    /** Completes when every holder has stored what it needs in order to hold new records. */
+    /**
+     * Completes when every holder has stored what it needs in order to keep the records of a batch
+     * for which {@link #isPrepared} was false.
+     */
     public CompletableFuture<Void> prepare(PartitionLeader leader) {
         return CompletableFuture.allOf(
                 holders.stream()
@@ -142,6 +153,11 @@ public final class LogHolds {
         }
     }
 
+    /**
+     * Saves the plan's effective holds for {@link #status}. An UNCHECKED hold only means that a
+     * holder has not yet found out what it needs, so it is not reported. If it limits retention and
+     * no other hold keeps records, the previous status stays.
+     */
     private void remember(
             PartitionLeader leader,
             CleanupPlan plan,

@@ -63,6 +63,8 @@ public final class PartitionLeader implements PartitionRoute {
     private final GuardedLeaderCore core;
     private final Clock clock;
     private final Alarm timer;
+
+    /** Rejects writes while the object store has uploads that the metadata does not know. */
     private WriteBlock writeBlock;
 
     /** Whether the topic has {@code flush=fsync}. Set just before the state is told. */
@@ -78,13 +80,18 @@ public final class PartitionLeader implements PartitionRoute {
     /** Guarded by {@link #lock}. */
     private final AckQueue acks = new AckQueue();
 
+    /** The log as this leader serves it, for reads, offset lookups and deletions. */
     private final LeaderLog reads;
+
+    /** This replica as consumers see it. */
     private final ReadReplica consumers;
 
     /** Modified under {@link #lock}. */
     private final ReplicaLinks followers;
 
+    /** Sends ISR changes to the controller. */
     private final Proposals proposals;
+
     private final PendingDeletions deletions;
 
     /** The error for requests after the epoch has ended. Set once, under the lock. */

@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.broker.partition.files.FileThreads;
 import io.kq.broker.partition.files.LogDeletions;
-import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.broker.partition.isr.ProposalQueue;
 import io.kq.broker.partition.isr.Proposals;
 import io.kq.log.LogConfig;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * image: it opens the log of a newly assigned partition, makes each replica a leader or a follower,
  * and deletes the logs of deleted topics and removed replicas.
  *
- * <p>Its state changes on its own event loop, and blocking file work runs on {@link FileThreads}.
+ * <p>Its state changes on its own event loop, and blocking disk I/O runs on {@link FileThreads}.
  * Any thread may call lookups such as {@link #route}, which never block.
  *
  * <p>Replicas get roles, and logs are deleted, only once an image shows this process's
@@ -62,10 +62,17 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private final LogStore store;
     private final int nodeId;
-    private final HostedPartition.Surroundings context;
+    private final HostedPartition.Services context;
+
+    /** Makes each replica a leader or a follower. */
     private final Roles roles;
+
+    /** Creates a replica's access to its records in the object store. */
     private final Function<TopicIdPartition, PartitionTier> tiers;
+
+    /** Reads records from the object store. Empty until {@link #readTiersFrom}. */
     private volatile Optional<RemoteLogs> remote = Optional.empty();
+
     private final LogHolds holds =
             new LogHolds(new MirrorHolds(() -> this.applied), new ReplicaHolds(() -> this.applied));
 
@@ -80,6 +87,11 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private final LogDeletions deletions;
     private final ReplicaCheckpointer checkpoints;
+
+    /**
+     * Stops the node if the cluster metadata is older than its logs, as after a restore of the
+     * voters' disks.
+     */
     private final RollbackGuard rollbackGuard;
 
     /** The logs that were on the disks when this process started. */
@@ -97,6 +109,9 @@ public final class PartitionRegistry implements AutoCloseable {
     /** The last value passed to {@link #updateControllerLost}. Confined to the loop. */
     private boolean controllerLost;
 
+    /**
+     * Whether the logs that are not assigned to this node were removed since it last registered.
+     */
     private boolean straysDeleted;
 
     /** An image has shown this process as registered, and is not rolled back. Set by the loop. */
@@ -147,7 +162,7 @@ public final class PartitionRegistry implements AutoCloseable {
                                 () -> holds);
         this.roles = new Roles(nodeId, routing, proposals);
         this.context =
-                new HostedPartition.Surroundings(
+                new HostedPartition.Services(
                         nodeId,
                         clock,
                         loop,
@@ -430,7 +445,7 @@ public final class PartitionRegistry implements AutoCloseable {
         } else if (assigned) {
             updateReplica(id, replica, topic);
         } else if (rolesEnabled) {
-            remove(id, routing.elsewhere(topic, i));
+            remove(id, routing.notLeaderError(topic, i));
         }
     }
 
@@ -451,9 +466,9 @@ public final class PartitionRegistry implements AutoCloseable {
         LogConfig config = defaults.logConfig(topic, applied);
         Executor thread = logsAtStartup.contains(id) ? fileThreads : fileThreads.forNewLogs();
         CompletableFuture<PartitionLog> opening =
-                replica.files()
+                replica.pendingIo()
                         .thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
-        replica.filesBusyUntil(opening.exceptionally(failure -> null));
+        replica.setPendingIo(opening.exceptionally(failure -> null));
         CompletableFuture<?> unused =
                 opening.whenComplete(
                         (log, failure) ->
@@ -512,20 +527,20 @@ public final class PartitionRegistry implements AutoCloseable {
         if (!rolesEnabled || rollbackGuard.hasRefused()) {
             return;
         }
-        Roles.Word roleContext = new Roles.Word(applied, controllerLost);
-        boolean needed = roles.give(id, replica, topic, filesOf(id, replica), roleContext);
+        Roles.ClusterView roleContext = new Roles.ClusterView(applied, controllerLost);
+        boolean needed = roles.assign(id, replica, topic, ioOf(id, replica), roleContext);
         if (!needed && replica.tryResetForRefetch()) {
             LOGGER.warn("Cannot open replica, fetching it again partition={}", replica.name());
-            replica.filesBusyUntil(
-                    replica.files()
+            replica.setPendingIo(
+                    replica.pendingIo()
                             .thenRunAsync(() -> store.setAsideDamaged(id), fileThreads)
                             .exceptionally(Bugs.orSkip("Failed to set a replica aside")));
             open(id, replica, topic);
         }
     }
 
-    private FollowerFiles filesOf(TopicIdPartition id, HostedPartition replica) {
-        return new ReplicaFiles(
+    private ReplicaIo ioOf(TopicIdPartition id, HostedPartition replica) {
+        return new QueuedReplicaIo(
                 replica,
                 loop,
                 fileThreads,
@@ -547,7 +562,7 @@ public final class PartitionRegistry implements AutoCloseable {
         HostedPartition replica = hosted.remove(id);
         if (replica != null) {
             replica.close(reason);
-            deletions.delete(id, replica.files());
+            deletions.delete(id, replica.pendingIo());
         }
     }
 
@@ -558,7 +573,7 @@ public final class PartitionRegistry implements AutoCloseable {
         }
     }
 
-    /** Ends all roles and waits for pending file work. The log store stays open. */
+    /** Ends all roles and waits for pending disk I/O. The log store stays open. */
     @Override
     public void close() {
         try {

@@ -1,6 +1,6 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the replication checkpoint, which holds a {@link ReplicaMemory} (the high watermark and
+ * Writes the replication checkpoint, which holds a {@link CheckpointEntry} (the high watermark and
  * the known outages of other replicas) for each replicated partition on this node. The checkpoint
  * also tells the next process which replicas may be in an offline data directory. Runs on the
  * registry's event loop, and saves in the background.
@@ -39,10 +39,10 @@ final class ReplicaCheckpointer {
     private final Executor background;
 
     /** What the previous process saved, until a replica claims it. */
-    private final Map<TopicIdPartition, ReplicaMemory> unclaimed;
+    private final Map<TopicIdPartition, CheckpointEntry> unclaimed;
 
     /** The stored checkpoint; empty if there is no valid one. Written by one save at a time. */
-    private volatile Optional<Map<TopicIdPartition, ReplicaMemory>> saved;
+    private volatile Optional<Map<TopicIdPartition, CheckpointEntry>> saved;
 
     /** Only a node with several data directories can start while one of them is offline. */
     private final boolean severalDirectories;
@@ -76,7 +76,7 @@ final class ReplicaCheckpointer {
      * while the node was down and so has no log yet.
      */
     Predicate<TopicIdPartition> storedEarlier(MetadataImage image) {
-        Optional<Map<TopicIdPartition, ReplicaMemory>> listed = saved;
+        Optional<Map<TopicIdPartition, CheckpointEntry>> listed = saved;
         return id ->
                 image.partition(id)
                         .filter(
@@ -97,9 +97,9 @@ final class ReplicaCheckpointer {
      * Removes and returns the entry that the previous process saved for a replica. A replica that
      * is recreated later gets an empty entry.
      */
-    ReplicaMemory claim(TopicIdPartition id) {
-        ReplicaMemory memory = unclaimed.remove(id);
-        return memory == null ? ReplicaMemory.NONE : memory;
+    CheckpointEntry claim(TopicIdPartition id) {
+        CheckpointEntry memory = unclaimed.remove(id);
+        return memory == null ? CheckpointEntry.NONE : memory;
     }
 
     /**
@@ -151,7 +151,7 @@ final class ReplicaCheckpointer {
     }
 
     private void startSave(Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
-        Map<TopicIdPartition, ReplicaMemory> current = collect(hosted, image);
+        Map<TopicIdPartition, CheckpointEntry> current = collect(hosted, image);
         saving = CompletableFuture.runAsync(() -> save(current), background);
     }
 
@@ -161,9 +161,9 @@ final class ReplicaCheckpointer {
         save(collect(hosted, image));
     }
 
-    private Map<TopicIdPartition, ReplicaMemory> collect(
+    private Map<TopicIdPartition, CheckpointEntry> collect(
             Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
-        Map<TopicIdPartition, ReplicaMemory> current = new HashMap<>();
+        Map<TopicIdPartition, CheckpointEntry> current = new HashMap<>();
         hosted.forEach(
                 (id, replica) -> {
                     PartitionImage partition =
@@ -171,7 +171,7 @@ final class ReplicaCheckpointer {
                                     .map(topic -> topic.partitions().get(id.partition()))
                                     .orElse(null);
                     if (partition != null && isReplicated(partition)) {
-                        current.put(id, replica.remember(nodeId, partition, image));
+                        current.put(id, replica.updateCheckpointEntry(nodeId, partition, image));
                     }
                 });
         return current;
@@ -185,7 +185,7 @@ final class ReplicaCheckpointer {
         return partition.replicas().size() > 1;
     }
 
-    private void save(Map<TopicIdPartition, ReplicaMemory> current) {
+    private void save(Map<TopicIdPartition, CheckpointEntry> current) {
         if (saved.map(current::equals).orElse(current.isEmpty() && !severalDirectories)) {
             return;
         }

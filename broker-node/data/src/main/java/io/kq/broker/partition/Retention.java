@@ -49,7 +49,7 @@ record Retention(
 
     /**
      * Plans and applies retention. The plan may have to wait for other nodes, and meanwhile the
-     * partition's file work is not blocked, so that a role change need not wait.
+     * partition's disk I/O is not blocked, so that a role change need not wait.
      */
     private void retain(HostedPartition partition, PartitionLeader leader, TopicImage topic) {
         LogTrimming trimming = leader.reads().trimming();
@@ -68,7 +68,7 @@ record Retention(
 
         var unused =
                 planned.thenComposeAsync(
-                                plan -> partition.files().thenApply(idle -> plan), loop::submit)
+                                plan -> partition.pendingIo().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(
                                 plan ->
                                         runOnFileThread(
@@ -91,14 +91,14 @@ record Retention(
     }
 
     /**
-     * Runs work on a file thread. Skips a partition that has other file work, which the next
+     * Runs work on a file thread. Skips a partition that has other disk I/O, which the next
      * retention check tries again.
      */
     private void runOnFileThread(
             HostedPartition partition, PartitionLeader leader, Consumer<TopicImage> work) {
         TopicImage topic = image.get().topic(leader.topicId()).orElse(null);
-        if (topic != null && leader.isLeading() && partition.files().isDone()) {
-            partition.filesBusyUntil(
+        if (topic != null && leader.isLeading() && partition.pendingIo().isDone()) {
+            partition.setPendingIo(
                     CompletableFuture.runAsync(() -> work.accept(topic), files)
                             .exceptionally(e -> failed(partition, e)));
         }

@@ -3,7 +3,7 @@ package io.kq.broker.partition;
 import io.kq.broker.partition.core.leader.ReplicaView;
 import io.kq.broker.partition.core.role.FailedRole;
 import io.kq.broker.partition.core.role.RoleChange;
-import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.broker.partition.isr.IsrViews;
 import io.kq.broker.partition.isr.Proposals;
 import io.kq.metadata.decision.IsrProposal;
@@ -37,19 +37,19 @@ final class Roles {
     }
 
     /** The image to apply, and whether this node has lost contact with the controllers. */
-    record Word(MetadataImage image, boolean controllerLost) {}
+    record ClusterView(MetadataImage image, boolean controllerLost) {}
 
     /**
      * Changes a replica's role, or updates its current role from the image.
      *
      * @return false if its log has failed and is not needed, so that it may be fetched again
      */
-    boolean give(
+    boolean assign(
             TopicIdPartition id,
             HostedPartition replica,
             TopicImage topic,
-            FollowerFiles files,
-            Word context) {
+            ReplicaIo files,
+            ClusterView context) {
         PartitionImage partition = topic.partitions().get(id.partition());
         if (!partition.replicas().contains(nodeId)) {
             return true;
@@ -58,7 +58,7 @@ final class Roles {
         if (replica.hasFailed()) {
             return handleFailedReplica(id, replica, topic, context);
         }
-        RejectedException notLeader = routing.elsewhere(topic, id.partition());
+        RejectedException notLeader = routing.notLeaderError(topic, id.partition());
         replica.standIn().setInIsr(partition.isr().contains(nodeId));
         replica.takeRole(
                 partition,
@@ -75,7 +75,7 @@ final class Roles {
      * counts on this replica, because it may be the last copy.
      */
     private boolean handleFailedReplica(
-            TopicIdPartition id, HostedPartition replica, TopicImage topic, Word context) {
+            TopicIdPartition id, HostedPartition replica, TopicImage topic, ClusterView context) {
         PartitionImage partition = topic.partitions().get(id.partition());
         FailedRole role = FailedRole.of(nodeId, partition);
         if (role == FailedRole.REPORT_FAILURE) {

@@ -16,7 +16,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a partition's leader in the newest image. Any thread; never blocks. */
+/**
+ * Finds a partition's leader in the newest metadata image. The result is this node's {@link
+ * PartitionLeader}, or the address of the node to which the request must go. Any thread; never
+ * blocks.
+ */
 final class Routing {
 
     private final MetadataSource metadata;
@@ -140,7 +144,7 @@ final class Routing {
      * The error for a request to a local replica that is not the leader: NOT_LEADER, or NO_LEADER
      * if the partition has none.
      */
-    RejectedException elsewhere(TopicImage topic, int index) {
+    RejectedException notLeaderError(TopicImage topic, int index) {
         PartitionImage partition = topic.partitions().get(index);
         TopicPartition name = new TopicPartition(topic.name(), index);
         return partition.hasLeader()

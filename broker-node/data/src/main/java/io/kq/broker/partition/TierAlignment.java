@@ -2,9 +2,9 @@ package io.kq.broker.partition;
 
 import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.role.TierMatch;
-import io.kq.broker.partition.follower.FollowerFiles;
 import io.kq.broker.partition.follower.MissedTombstones;
 import io.kq.broker.partition.follower.PartitionFollower;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.log.PartitionLog;
 import io.kq.log.PartitionLog.EpochEnd;
 import io.kq.log.producer.ProducerSnapshot;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * <p>The log of a restored topic is then told which of its batches came from the original topic.
  * See rules 50 and 52 in docs/internals/replication.md.
  *
- * <p>Runs on the registry's event loop, which re-evaluates the replica's role whenever its file
- * work finishes.
+ * <p>Runs on the registry's event loop, which re-evaluates the replica's role whenever its disk I/O
+ * finishes.
  */
 final class TierAlignment {
 
@@ -57,13 +57,19 @@ final class TierAlignment {
     /** The leader epoch of the attempt that is in progress or has succeeded, or -1. */
     private int attemptEpoch = -1;
 
+    /** The last leader epoch in which the log was found to agree with the tier, or -1. */
     private int alignedEpoch = -1;
 
-    /** An election need not wait for the store again. The tier's writer repeats the check. */
+    /**
+     * Whether the object store was checked for uploads that the metadata does not know. An election
+     * then need not wait for that check, which the uploader repeats.
+     */
     private boolean storeChecked;
 
+    /** Whether that check was already attempted while this replica followed. */
     private boolean checkedAsFollower;
 
+    /** Rejects writes while the check finds such uploads. */
     private final WriteBlock writeBlock;
 
     /** Whether the log is being replaced. Read by any thread. */
@@ -99,7 +105,7 @@ final class TierAlignment {
     }
 
     /** Starts the alignment, unless it has already started in this leader epoch. */
-    void begin(PartitionLog log, FollowerFiles files) {
+    void begin(PartitionLog log, ReplicaIo files) {
         int epoch = leaderEpoch;
         MetadataImage image = tier.image().get();
         Optional<TierPointer> pointer = image.tiers().pointer(tier.id());
@@ -127,7 +133,7 @@ final class TierAlignment {
      * all volumes were restored from snapshots, and new writes would then reuse the offsets of
      * uploaded records.
      */
-    private void checkStore(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
+    private void checkStore(PartitionLog log, TierPointer pointer, int epoch, ReplicaIo files) {
         var unused =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer)
@@ -187,7 +193,7 @@ final class TierAlignment {
     /**
      * Completes the alignment, once the log reaches the end of the remote tier or there is no tier.
      */
-    private void finish(PartitionLog log, int epoch, FollowerFiles files) {
+    private void finish(PartitionLog log, int epoch, ReplicaIo files) {
         try {
             tier.restored()
                     .ifPresent(topic -> log.tiering().inheritBefore(inheritedEnd(log, topic)));
@@ -208,7 +214,7 @@ final class TierAlignment {
                 log.endOffsetForEpoch(topic.leaderEpoch() - 1).endOffset());
     }
 
-    private void check(PartitionLog log, TierPointer pointer, int epoch, FollowerFiles files) {
+    private void check(PartitionLog log, TierPointer pointer, int epoch, ReplicaIo files) {
         try {
             if (TierMatch.continues(
                     pointer,
@@ -271,14 +277,14 @@ final class TierAlignment {
         attemptEpoch = attemptEpoch == epoch ? -1 : attemptEpoch;
     }
 
-    private void restartIfElected(ProducerSnapshot producers, int epoch, FollowerFiles files) {
+    private void restartIfElected(ProducerSnapshot producers, int epoch, ReplicaIo files) {
         if (isElected(epoch)) {
             restarting = true;
             files.run(() -> restart(producers, epoch, files));
         }
     }
 
-    private void restart(ProducerSnapshot producers, int epoch, FollowerFiles files) {
+    private void restart(ProducerSnapshot producers, int epoch, ReplicaIo files) {
         boolean repeats = false;
         try {
             PartitionLog newLog = files.restart(producers.offset(), Optional.of(producers));
@@ -304,7 +310,7 @@ final class TierAlignment {
         }
     }
 
-    private void saveMark(PartitionLog newLog, int epoch, FollowerFiles files) {
+    private void saveMark(PartitionLog newLog, int epoch, ReplicaIo files) {
         try {
             newLog.history().save(HistoryMark.reaching(epoch));
         } catch (RejectedException e) {
@@ -321,7 +327,7 @@ final class TierAlignment {
         storeChecked = true;
     }
 
-    private void retryLater(RejectedException failure, int epoch, FollowerFiles files) {
+    private void retryLater(RejectedException failure, int epoch, ReplicaIo files) {
         LOG.warn(
                 "Failed to align the log with the remote tier, retrying partition={} reason={}",
                 name,
@@ -343,9 +349,9 @@ final class TierAlignment {
         private final LogEnds ends;
         private final TierPointer backup;
         private final int epoch;
-        private final FollowerFiles files;
+        private final ReplicaIo files;
 
-        Target(PartitionLog log, TierPointer backup, int epoch, FollowerFiles files) {
+        Target(PartitionLog log, TierPointer backup, int epoch, ReplicaIo files) {
             this.log = log;
             this.ends = PartitionFollower.endsOf(log);
             this.backup = backup;

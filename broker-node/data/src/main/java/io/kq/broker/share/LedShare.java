@@ -53,8 +53,16 @@ public final class LedShare implements PartitionWatcher {
     private final SharePartition partition;
     private final PartitionLeader leader;
     private final GroupRules group;
+
+    /**
+     * Marks offsets as unreadable after a failed or slow read, so that later records are delivered.
+     */
     private final FailedReads failedReads;
+
+    /** The record locks that the previous leader granted. */
     private final InheritedLocks inheritedLocks;
+
+    /** Detects scheduled records that retention may delete before they are due. */
     private final ScheduleWatch schedule;
 
     /** Counts the responses of all share partitions of the node. */

@@ -63,18 +63,28 @@ public final class SharePartition {
     private final int ownerId;
     private final StateWriter writer;
     private final DeadLetterLoop deadLetters;
+
+    /** Reads the keys and delivery times of upcoming records, for delays and key order. */
     private final PreviewLoop previews;
+
+    /** Probes unreadable parts of the log until they can be read again. */
     private final UnreadableLoop unreadable;
+
+    /** One timer, set for the nearest deadline. */
     private final Alarm alarm;
+
     private final ShareTotals totalsAtStart;
     private final List<PartitionWatcher> watchers = new CopyOnWriteArrayList<>();
 
-    /** The end of the previous owner's lease. */
+    /** The end of the previous owner's lease. No acknowledgement completes before it. */
     private final long confirmsFromNanos;
 
     // Guarded by this.
     private final ShareQueue queue;
+
+    /** The number of records that are counted in the node's memory budget. */
     private long chargedRecords;
+
     private long usedNanos;
     private long trimOffset;
 
@@ -95,6 +105,8 @@ public final class SharePartition {
 
     private volatile Map<String, String> inheritedHolders;
     private volatile @Nullable RejectedException ended;
+
+    /** Tells the next owner of a member's records that were locked here but never sent. */
     private volatile BiConsumer<String, List<AcquiredRange>> unsent = (memberId, ranges) -> {};
 
     public SharePartition(

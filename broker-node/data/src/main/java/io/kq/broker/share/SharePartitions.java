@@ -101,6 +101,9 @@ public final class SharePartitions {
     /** By group. Changed only under the lock of this. */
     private final Map<String, Map<TopicIdPartition, Slot>> slots = new ConcurrentHashMap<>();
 
+    /**
+     * Sends the records that were locked here but never delivered to the partition's next leader.
+     */
     private volatile Consumer<UnsentRecords> nextOwners = unsent -> {};
 
     private volatile FirstSnapshots firstSnapshots =

@@ -153,7 +153,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     }
 
     @Override
-    public boolean hasNews() {
+    public boolean hasRecordsOrError() {
         for (Source source : sources) {
             if (isWorthRereading(source)) {
                 return true;
@@ -163,7 +163,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     }
 
     @Override
-    public boolean mayBlock(boolean last) {
+    public boolean mayBlock(boolean waitExpired) {
         for (Source source : sources) {
             LedShare share = source.loaded();
             if (share != null && wanted.recordsMax() > 0 && share.needsDisk(wanted)) {
@@ -174,23 +174,23 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
     }
 
     @Override
-    public Optional<List<Taken>> read(boolean last, boolean inBackground) {
+    public Optional<List<Taken>> read(boolean waitExpired, boolean inBackground) {
         if (wanted.recordsMax() == 0) {
-            return last || hasNews() ? Optional.of(List.of()) : Optional.empty();
+            return waitExpired || hasRecordsOrError() ? Optional.of(List.of()) : Optional.empty();
         }
-        if (!last && bytesMin > 1 && !hasEnoughBytes(inBackground)) {
+        if (!waitExpired && bytesMin > 1 && !hasEnoughBytes(inBackground)) {
             return Optional.empty();
         }
         if (isStale()) {
             return Optional.of(List.of());
         }
         List<Taken> taken = acquire(inBackground);
-        if (!taken.isEmpty() || last) {
+        if (!taken.isEmpty() || waitExpired) {
             return Optional.of(taken);
         }
         // The read found only offsets to skip, or needs another thread.
         PartitionWatcher poll = currentWatcher();
-        if (poll != null && hasNews()) {
+        if (poll != null && hasRecordsOrError()) {
             poll.onAdvanced();
         }
         return Optional.empty();

@@ -1,6 +1,6 @@
 package io.kq.broker.doubles;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.protocol.TopicIdPartition;
 import java.util.Map;
@@ -9,15 +9,15 @@ import java.util.Optional;
 /** A checkpoint that lives in memory. */
 public final class KeptMemories implements CheckpointStore {
 
-    private volatile Optional<Map<TopicIdPartition, ReplicaMemory>> kept = Optional.empty();
+    private volatile Optional<Map<TopicIdPartition, CheckpointEntry>> kept = Optional.empty();
 
     @Override
-    public Optional<Map<TopicIdPartition, ReplicaMemory>> read() {
+    public Optional<Map<TopicIdPartition, CheckpointEntry>> read() {
         return kept;
     }
 
     @Override
-    public void write(Map<TopicIdPartition, ReplicaMemory> memories) {
+    public void write(Map<TopicIdPartition, CheckpointEntry> memories) {
         kept = Optional.of(Map.copyOf(memories));
     }
 }

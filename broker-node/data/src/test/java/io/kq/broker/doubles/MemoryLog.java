@@ -8,9 +8,9 @@ import io.kq.log.LogScan;
 import io.kq.log.LogTiering;
 import io.kq.log.PartitionLog;
 import io.kq.log.TransactionLog;
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.producer.ProducerState;
@@ -433,7 +433,7 @@ public final class MemoryLog implements PartitionLog {
 
     @Override
     public Optional<CompactionReport> compact(
-            CompactionPolicy policy, CompactionMeans means, long upperBound, long nowMillis) {
+            CompactionPolicy policy, CompactionResources means, long upperBound, long nowMillis) {
         throw new UnsupportedOperationException();
     }
 

@@ -413,7 +413,7 @@ class PartitionLeaderTest {
         RejectedException e =
                 catchThrowableOfType(RejectedException.class, leader.reads()::latestOffset);
         assertThat(e.code()).isEqualTo(ErrorCode.OFFSET_NOT_AVAILABLE);
-        assertThat(leader.reads().hasNews(5, Isolation.READ_UNCOMMITTED)).isFalse();
+        assertThat(leader.reads().hasRecordsOrError(5, Isolation.READ_UNCOMMITTED)).isFalse();
         leader.isrChanged(isr(1, List.of(1), 1));
         assertThat(leader.reads().latestOffset()).isEqualTo(10);
     }

@@ -2,7 +2,7 @@ package io.kq.broker.simulation;
 
 import io.kq.broker.compaction.CompactedPartition;
 import io.kq.log.PartitionLog;
-import io.kq.log.compaction.CompactionMeans;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.KeyOffsets;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -50,8 +50,8 @@ final class Cleaner {
         long endBefore = log.logEndOffset();
         // With room for only a few keys, a pass ends inside a segment or a batch.
         long slots = cluster.chance(25) ? 8 : 512;
-        CompactionMeans means =
-                new CompactionMeans(slots * KeyOffsets.SLOT_BYTES, bytes -> throttle());
+        CompactionResources means =
+                new CompactionResources(slots * KeyOffsets.SLOT_BYTES, bytes -> throttle());
         String event = "n" + broker.id + " compacts " + topic(partition) + ": ";
         try {
             log.compact(

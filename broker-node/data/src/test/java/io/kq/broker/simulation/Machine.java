@@ -1,6 +1,6 @@
 package io.kq.broker.simulation;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.files.CheckpointStore;
 import io.kq.broker.partition.simulation.SimulatedQuorum;
 import io.kq.log.CrashVolume;
@@ -25,7 +25,7 @@ final class Machine implements CheckpointStore {
     private final Cluster cluster;
     private UUID directoryId;
     private long cleanEpoch = -1;
-    private Optional<Map<TopicIdPartition, ReplicaMemory>> checkpoint = Optional.empty();
+    private Optional<Map<TopicIdPartition, CheckpointEntry>> checkpoint = Optional.empty();
     private @Nullable Broker broker;
 
     Machine(Cluster cluster, int id, Path home) {
@@ -97,12 +97,12 @@ final class Machine implements CheckpointStore {
     }
 
     @Override
-    public Optional<Map<TopicIdPartition, ReplicaMemory>> read() {
+    public Optional<Map<TopicIdPartition, CheckpointEntry>> read() {
         return checkpoint;
     }
 
     @Override
-    public void write(Map<TopicIdPartition, ReplicaMemory> memories) {
+    public void write(Map<TopicIdPartition, CheckpointEntry> memories) {
         if (volume.hasPower()) {
             checkpoint = Optional.of(new HashMap<>(memories));
         }

@@ -1,8 +1,8 @@
 package io.kq.log.compaction.pass;
 
-import io.kq.log.compaction.CompactionMeans;
 import io.kq.log.compaction.CompactionPolicy;
 import io.kq.log.compaction.CompactionReport;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.DirtyRange;
 import io.kq.log.compaction.KeyOffsets;
 import io.kq.log.compaction.RecordChoice;
@@ -24,7 +24,7 @@ public final class CompactionPass {
 
     private final CompactedLog log;
     private final CompactionPolicy policy;
-    private final CompactionMeans means;
+    private final CompactionResources means;
     private final long nowMillis;
     private final SourceReader reader;
 
@@ -36,7 +36,7 @@ public final class CompactionPass {
      * @param nowMillis wall clock
      */
     public CompactionPass(
-            CompactedLog log, CompactionPolicy policy, CompactionMeans means, long nowMillis) {
+            CompactedLog log, CompactionPolicy policy, CompactionResources means, long nowMillis) {
         this.log = log;
         this.policy = policy;
         this.means = means;

@@ -36,6 +36,8 @@ final class AutoCreation {
     private final LiveSettings settings;
     private final MetadataChanges changes;
     private final TopicCreator creator;
+
+    /** Waits until every live broker has applied a change. */
     private final Propagation propagation;
 
     /** The creations in progress, by topic. Each completes with its error, or empty. */

@@ -61,8 +61,14 @@ public final class ConfigAdmin {
     private final MetadataChanges changes;
     private final TopicCatalog catalog;
     private final RemoteBrokers brokers;
+
+    /** Authorizes changes to a share group's dead-letter configs. */
     private final DeadLetterAccess deadLetters;
+
+    /** Checks changes that set {@code remote.backup.enable} to false. */
     private final BackupOptOut optOut;
+
+    /** Lets retention delete the unfinished share group records (jobs) that a topic has kept. */
     private final JobRelease jobs;
 
     ConfigAdmin(

@@ -39,7 +39,9 @@ final class KeptTopicSteps {
     private static final Logger LOG = LoggerFactory.getLogger(KeptTopicSteps.class);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(8);
 
+    /** Looks up the partitions' offsets at their leaders. */
     private final LeaderOffsets ends;
+
     private final Optional<Duration> keepDeleted;
     private final Supplier<UUID> newIds;
     private final CompletableFuture<TopicPositions> positions = new CompletableFuture<>();

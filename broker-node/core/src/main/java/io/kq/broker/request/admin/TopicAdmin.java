@@ -21,14 +21,23 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Deletes topics and adds partitions to them. Any thread; never blocks. */
+/**
+ * Serves requests to delete topics and to add partitions. It authorizes and audits a request,
+ * charges its partitions to the caller's mutation quota, and submits it to the controller. Any
+ * thread; never blocks.
+ */
 public final class TopicAdmin {
 
     private final MetadataSource metadata;
     private final MetadataChanges changes;
     private final LiveSettings settings;
+
+    /** Makes leaders upload a topic's newest records before its deletion. */
     private final LastUploads lastUploads;
+
+    /** Deletes and restores topics whose data stays in the object store. */
     private final KeptTopicSteps kept;
+
     private final boolean deletionEnabled;
 
     TopicAdmin(

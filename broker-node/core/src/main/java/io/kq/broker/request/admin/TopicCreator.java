@@ -30,7 +30,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Creates topics. Any thread; never blocks. */
+/**
+ * Serves requests to create topics. It authorizes and audits a request, checks it against the topic
+ * policy, charges its partitions to the caller's mutation quota, and submits it to the controller,
+ * which places the replicas. Any thread; never blocks.
+ */
 public final class TopicCreator {
 
     /** The most topics in one {@link #createAll}. */

@@ -76,6 +76,8 @@ public final class GroupAdmin {
     private volatile Holds holds = Holds.NONE;
     private final Coordinators coordinators;
     private final GroupPartitions partitions;
+
+    /** Translates the negative offsets that Kafka clients can commit. */
     private final NegativeOffsets negatives;
 
     GroupAdmin(Coordinators coordinators, GroupPartitions partitions, NegativeOffsets negatives) {

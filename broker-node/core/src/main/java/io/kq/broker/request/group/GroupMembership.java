@@ -28,10 +28,15 @@ public final class GroupMembership {
 
     private final Coordinators coordinators;
     private final GroupPartitions partitions;
+
+    /** Translates the negative offsets that Kafka clients can commit. */
     private final NegativeOffsets negatives;
+
     private final MemberIds memberIds;
     private final GroupSettings settings;
     private final PollingMembers polling;
+
+    /** Logs why a join was rejected, for clients that cannot show the cause. */
     private final JoinWarnings warnings;
 
     GroupMembership(

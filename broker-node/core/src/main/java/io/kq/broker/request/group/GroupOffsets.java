@@ -39,7 +39,10 @@ public final class GroupOffsets {
 
     private final Coordinators coordinators;
     private final GroupPartitions partitions;
+
+    /** Translates the negative offsets that Kafka clients can commit. */
     private final NegativeOffsets negatives;
+
     private final PollingMembers polling;
 
     /**

@@ -40,7 +40,14 @@ public final class BatchAppender {
 
     private final LogResources resources;
     private final ProduceRules rules;
+
+    /**
+     * Delays a transaction's first batch in a partition until the coordinator has confirmed it
+     * (KIP-890).
+     */
     private final TransactionGate gate;
+
+    /** Collects wake-ups and acknowledgements, to run them outside the partition locks. */
     private final Turn turn;
 
     /** The batches that are not appended yet, by partition, in order of first arrival. */

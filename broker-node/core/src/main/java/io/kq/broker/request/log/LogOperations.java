@@ -48,7 +48,13 @@ public final class LogOperations implements AutoCloseable {
     private final LogResources resources;
     private final Producers producers;
     private final Markers markers;
+
+    /**
+     * Delays a transaction's first batch in a partition until the coordinator has confirmed it
+     * (KIP-890).
+     */
     private final TransactionGate gate;
+
     private final RejectedSequences rejectedSequences = new RejectedSequences();
     private final ExecutorService validators;
     private final ExecutorService costlyValidators;

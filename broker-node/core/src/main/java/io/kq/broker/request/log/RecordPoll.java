@@ -65,8 +65,8 @@ public final class RecordPoll {
     }
 
     /** Whether a partition has records or an error. */
-    public boolean hasNews() {
-        return reads.stream().anyMatch(LocalRead::hasNews);
+    public boolean hasRecordsOrError() {
+        return reads.stream().anyMatch(LocalRead::hasRecordsOrError);
     }
 
     /** Waits and reads, as {@link PartitionReads#poll}. */

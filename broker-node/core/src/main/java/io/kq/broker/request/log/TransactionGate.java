@@ -44,7 +44,9 @@ final class TransactionGate {
     /** The estimated memory of a held batch, in addition to its bytes. */
     private static final int BATCH_OVERHEAD_BYTES = 512;
 
+    /** Adds a partition to a transaction at its coordinator, or verifies that it is part of it. */
     private final TransactionEnlister enlister;
+
     private final Supplier<BatchAppender> appenders;
     private final long heldBytesMax;
     private final HeapBudget budget = HeapBudget.within(RequestHeap.PROCESS);

@@ -49,11 +49,19 @@ final class LocalShares implements ShareNode, AutoCloseable {
     private final ExecutorService disk = Threads.refusing("kq-share-load", 2, WAITING_MAX);
     private final ExecutorService deadLetters = Threads.refusing("kq-dead-letters", 1, WAITING_MAX);
     private final StoreBudget memory;
+
+    /** The partitions of the share state topic that this node leads. */
     private final LedStates states;
+
     private final ShareRouter router;
     private final SharePartitions partitions;
+
+    /** The last description of each share partition that this node leads. */
     private final ObservedShares observed;
+
     private final ShareSessions sessions;
+
+    /** Keeps retention and compaction from deleting unfinished records. */
     private final QueueHolds holds;
 
     LocalShares(ShareHost host) {

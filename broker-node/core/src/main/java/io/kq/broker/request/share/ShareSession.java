@@ -69,10 +69,20 @@ public final class ShareSession {
     private final LocalShares local;
     private final ShareSessions.Key key;
     private final String principal;
+
+    /**
+     * Keeps the member free of other records while it gets one that has repeatedly gone
+     * unacknowledged.
+     */
     private final MemberReservation reservation;
+
     private final GroupRules group;
     private final Consumer<ShareSession> onClose;
+
+    /** Counts the records sent to the member that it has not yet tried to acknowledge. */
     private final PendingAcknowledgements pending = new PendingAcknowledgements();
+
+    /** Finds the records whose acknowledgements Kafka's Java consumer has dropped. */
     private final UnacknowledgedRecords unacknowledged = new UnacknowledgedRecords();
 
     /** The fetches in progress. */
@@ -289,7 +299,7 @@ public final class ShareSession {
         context.require(Operation.GROUP_MEMBERSHIP, Resource.group(key.groupId()));
         SharePass pass = new SharePass(sources(context, ids), request(0, true, false), 1, 1);
         CompletableFuture<?> poll = host.logs().reads().poll(pass, waitMax);
-        CompletableFuture<Boolean> result = poll.thenApply(none -> pass.hasNews());
+        CompletableFuture<Boolean> result = poll.thenApply(none -> pass.hasRecordsOrError());
         var unused = result.whenComplete((done, failure) -> poll.cancel(false));
         return tracked(result);
     }

@@ -39,6 +39,8 @@ final class ShareSessions {
     private final ShareHost host;
     private final LocalShares local;
     private final StoreBudget count;
+
+    /** The members whose sessions closed while they held records. */
     private final ClosingMembers closing = new ClosingMembers();
 
     /** Guarded by this. */

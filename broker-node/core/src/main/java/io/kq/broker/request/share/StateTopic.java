@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Keeps the share state topic as available and durable as the topics whose queues it serves. */
+/**
+ * Chooses the settings of the internal topic that stores the delivery state of share groups. They
+ * keep it as available and durable as the topics that the groups consume.
+ */
 final class StateTopic {
 
     private static final String FLUSH = TopicConfig.FLUSH.key();

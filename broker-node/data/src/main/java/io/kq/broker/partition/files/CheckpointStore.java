@@ -1,6 +1,6 @@
 package io.kq.broker.partition.files;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.protocol.TopicIdPartition;
 import java.io.IOException;
 import java.util.Map;
@@ -10,8 +10,8 @@ import java.util.Optional;
 public interface CheckpointStore {
 
     /** What was last written; empty if that is missing or damaged. */
-    Optional<Map<TopicIdPartition, ReplicaMemory>> read();
+    Optional<Map<TopicIdPartition, CheckpointEntry>> read();
 
     /** Replaces everything, durably. */
-    void write(Map<TopicIdPartition, ReplicaMemory> memories) throws IOException;
+    void write(Map<TopicIdPartition, CheckpointEntry> memories) throws IOException;
 }

@@ -1,7 +1,7 @@
 package io.kq.broker.partition.files;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.core.memory.ReplicaMemory.Absence;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
+import io.kq.broker.partition.core.memory.CheckpointEntry.Absence;
 import io.kq.metadata.decision.ReplicaReport.Outage;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.io.ChecksummedFile;
@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code replication-checkpoint}: the {@link ReplicaMemory} of every replicated partition
- * of this node, a line each. Blocking.
+ * The file {@code replication-checkpoint}: the {@link CheckpointEntry} of every replicated
+ * partition of this node, a line each. Blocking.
  */
 public final class ReplicationCheckpoint implements CheckpointStore {
 
@@ -41,12 +41,12 @@ public final class ReplicationCheckpoint implements CheckpointStore {
     }
 
     @Override
-    public Optional<Map<TopicIdPartition, ReplicaMemory>> read() {
+    public Optional<Map<TopicIdPartition, CheckpointEntry>> read() {
         if (!Files.exists(file.path())) {
             return Optional.empty();
         }
         try {
-            Map<TopicIdPartition, ReplicaMemory> memories = new HashMap<>();
+            Map<TopicIdPartition, CheckpointEntry> memories = new HashMap<>();
             for (String line : file.read()) {
                 String[] fields = line.split(" ", -1);
                 memories.put(
@@ -61,7 +61,7 @@ public final class ReplicationCheckpoint implements CheckpointStore {
         }
     }
 
-    private static ReplicaMemory parse(String[] fields) {
+    private static CheckpointEntry parse(String[] fields) {
         List<Absence> absences = new ArrayList<>();
         for (int i = FIXED_FIELDS; i < fields.length; i++) {
             String[] parts = fields[i].split(":", -1);
@@ -70,17 +70,18 @@ public final class ReplicationCheckpoint implements CheckpointStore {
                             new Outage(Integer.parseInt(parts[0]), Long.parseLong(parts[1])),
                             Long.parseLong(parts[2])));
         }
-        return new ReplicaMemory(Long.parseLong(fields[2]), Integer.parseInt(fields[3]), absences);
+        return new CheckpointEntry(
+                Long.parseLong(fields[2]), Integer.parseInt(fields[3]), absences);
     }
 
     @Override
-    public void write(Map<TopicIdPartition, ReplicaMemory> memories) throws IOException {
+    public void write(Map<TopicIdPartition, CheckpointEntry> memories) throws IOException {
         List<String> lines = new ArrayList<>(memories.size());
         memories.forEach((id, memory) -> lines.add(format(id, memory)));
         file.write(lines);
     }
 
-    private static String format(TopicIdPartition id, ReplicaMemory memory) {
+    private static String format(TopicIdPartition id, CheckpointEntry memory) {
         StringBuilder line = new StringBuilder();
         line.append(id.topicId()).append(' ').append(id.partition());
         line.append(' ').append(memory.highWatermark()).append(' ').append(memory.watermarkEpoch());

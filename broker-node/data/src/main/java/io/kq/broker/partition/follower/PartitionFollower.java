@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * lasts across leader changes, until this replica itself is elected.
  *
  * <p>Any thread may call it. One lock guards appends and the state, and no callback runs under it.
- * Truncations and other blocking changes run through {@link FollowerFiles}.
+ * Truncations and other blocking changes run through {@link ReplicaIo}.
  *
  * <p>Invariants: it appends only what the leader of its current epoch pushes, and no batch of a
  * later epoch. While it follows, {@code acknowledged end <= log end}. Its log is truncated or
@@ -71,8 +71,13 @@ public final class PartitionFollower implements Follower {
     private static final GuardedFollowerCore GUARDED = new GuardedFollowerCore(CORE);
 
     private final TopicPartition partition;
+
+    /** Sends this follower's messages to its leader. */
     private final LeaderLinks leaders;
-    private final FollowerFiles files;
+
+    /** Runs blocking disk I/O, one task at a time. */
+    private final ReplicaIo files;
+
     private final Clock clock;
     private final EventLoop timers;
     private final ReentrantLock lock = new ReentrantLock();
@@ -88,8 +93,10 @@ public final class PartitionFollower implements Follower {
     /** Set from the deletion of the log until its replacement is open. */
     private volatile @Nullable Runnable unfinishedRestart;
 
+    /** Detects that the leader compacted a tombstone away before this replica copied it. */
     private final MissedTombstones missedTombstones = new MissedTombstones();
 
+    /** The consumers that fetch from this follower (KIP-392). */
     private volatile FollowerConsumers consumers = FollowerConsumers.NONE;
 
     /**
@@ -102,7 +109,7 @@ public final class PartitionFollower implements Follower {
             PartitionLog log,
             FollowerState initialState,
             LeaderLinks leaders,
-            FollowerFiles files,
+            ReplicaIo files,
             Clock clock,
             EventLoop timers) {
         this.partition = partition;

@@ -2,8 +2,8 @@ package io.kq.broker.partition.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
-import io.kq.broker.partition.core.memory.ReplicaMemory.Absence;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
+import io.kq.broker.partition.core.memory.CheckpointEntry.Absence;
 import io.kq.metadata.decision.ReplicaReport.Outage;
 import io.kq.protocol.TopicIdPartition;
 import java.io.IOException;
@@ -31,7 +31,7 @@ class ReplicationCheckpointTest {
         Path file = directory.resolve("replication-checkpoint");
         for (long seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            Map<TopicIdPartition, ReplicaMemory> memories = memories(random);
+            Map<TopicIdPartition, CheckpointEntry> memories = memories(random);
             checkpoint.write(memories);
             assertThat(checkpoint.read()).as("seed %s", seed).contains(memories);
 
@@ -50,8 +50,8 @@ class ReplicationCheckpointTest {
         assertThat(new ReplicationCheckpoint(directory, "restored").read()).isEmpty();
     }
 
-    private static Map<TopicIdPartition, ReplicaMemory> memories(Random random) {
-        Map<TopicIdPartition, ReplicaMemory> memories = new HashMap<>();
+    private static Map<TopicIdPartition, CheckpointEntry> memories(Random random) {
+        Map<TopicIdPartition, CheckpointEntry> memories = new HashMap<>();
         for (int partition = random.nextInt(5); partition >= 0; partition--) {
             List<Absence> absences = new ArrayList<>();
             for (int broker = random.nextInt(3); broker > 0; broker--) {
@@ -62,7 +62,7 @@ class ReplicationCheckpointTest {
             }
             memories.put(
                     new TopicIdPartition(new UUID(random.nextLong(), random.nextLong()), partition),
-                    new ReplicaMemory(
+                    new CheckpointEntry(
                             random.nextLong(Long.MAX_VALUE), random.nextInt(-1, 9), absences));
         }
         return memories;

@@ -399,7 +399,7 @@ class PartitionFollowerTest {
     }
 
     /** Runs file work only when the test asks for it. */
-    private static final class Files implements FollowerFiles {
+    private static final class Files implements ReplicaIo {
         private final Queue<Runnable> waiting = new ArrayDeque<>();
         private @Nullable RejectedException failure;
         private CompletableFuture<Optional<ProducerSnapshot>> producers =

@@ -11,7 +11,7 @@ import io.kq.broker.partition.core.leader.LeaderInput;
 import io.kq.broker.partition.core.leader.LeaderState;
 import io.kq.broker.partition.core.leader.LeaderTerm;
 import io.kq.broker.partition.core.leader.Refusal;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.core.role.ReplicaState;
 import io.kq.broker.partition.core.role.RoleChange;
 import io.kq.broker.partition.core.role.RoleChange.Activity;
@@ -67,7 +67,7 @@ public final class Replica {
             Cores cores,
             ReplicaLog log,
             ReplicaPorts ports,
-            ReplicaMemory saved) {
+            CheckpointEntry saved) {
         this.nodeId = nodeId;
         this.partition = partition;
         this.cores = cores;
@@ -78,7 +78,7 @@ public final class Replica {
 
     /** The same on a copy of the log, among others. */
     public Replica copy(ReplicaLog copied, ReplicaPorts others) {
-        Replica copy = new Replica(nodeId, partition, cores, copied, others, ReplicaMemory.NONE);
+        Replica copy = new Replica(nodeId, partition, cores, copied, others, CheckpointEntry.NONE);
         copy.waiting.addAll(waiting);
         copy.leading = leading == null ? null : leading.copy(copy);
         copy.following = following == null ? null : following.copy(copy);
@@ -142,7 +142,7 @@ public final class Replica {
     }
 
     /** What it saves in a checkpoint. */
-    ReplicaMemory remember(PartitionImage image, MetadataImage metadata) {
+    CheckpointEntry remember(PartitionImage image, MetadataImage metadata) {
         carried = state().checkpointed(nodeId, log.end(), image, metadata);
         return carried.memory();
     }
@@ -198,7 +198,7 @@ public final class Replica {
             case STOP_FOLLOWING -> stopFollowing(whom);
             case WAIT -> false;
             case ALIGN_WITH_TIER -> align(tier.orElseThrow(), image.leaderEpoch());
-            case SAVE_MARK -> {
+            case SAVE_HISTORY_MARK -> {
                 saveMark(image.leaderEpoch());
                 yield false;
             }

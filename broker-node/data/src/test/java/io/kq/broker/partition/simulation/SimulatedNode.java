@@ -1,6 +1,6 @@
 package io.kq.broker.partition.simulation;
 
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,7 +21,7 @@ final class SimulatedNode {
     private UUID directoryId;
 
     /** What each replica last saved in the replication checkpoint. */
-    private final ReplicaMemory[] memories;
+    private final CheckpointEntry[] memories;
 
     /** The log store's clean-shutdown marker. */
     private boolean cleanMarker = true;
@@ -34,7 +34,7 @@ final class SimulatedNode {
     /** Everything that a copy of the volume holds. */
     private record Volume(
             List<Optional<ReplicaLog>> logs,
-            List<ReplicaMemory> memories,
+            List<CheckpointEntry> memories,
             UUID directoryId,
             boolean cleanMarker,
             long cleanEpoch) {}
@@ -60,8 +60,8 @@ final class SimulatedNode {
         this.id = id;
         this.world = world;
         this.logs = new ReplicaLog[partitions];
-        this.memories = new ReplicaMemory[partitions];
-        Arrays.fill(memories, ReplicaMemory.NONE);
+        this.memories = new CheckpointEntry[partitions];
+        Arrays.fill(memories, CheckpointEntry.NONE);
         this.directoryId = world.random().nextUuid();
     }
 
@@ -94,11 +94,11 @@ final class SimulatedNode {
         return directoryId;
     }
 
-    ReplicaMemory memory(int partition) {
+    CheckpointEntry memory(int partition) {
         return memories[partition];
     }
 
-    void save(int partition, ReplicaMemory memory) {
+    void save(int partition, CheckpointEntry memory) {
         memories[partition] = memory;
     }
 
@@ -295,7 +295,7 @@ final class SimulatedNode {
             logs[i] = null;
         }
         directoryId = world.random().nextUuid();
-        Arrays.fill(memories, ReplicaMemory.NONE);
+        Arrays.fill(memories, CheckpointEntry.NONE);
         cleanMarker = true;
         cleanEpoch = -1;
         lossy = true;

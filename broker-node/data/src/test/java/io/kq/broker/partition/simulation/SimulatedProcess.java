@@ -3,7 +3,7 @@ package io.kq.broker.partition.simulation;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.IsrProposal.Outcome;
 import io.kq.broker.partition.core.leader.Refusal;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.core.role.RoleChange;
 import io.kq.metadata.controller.BrokerSessions.HeartbeatAnswer;
 import io.kq.metadata.decision.MetadataOperation.AlterIsr;
@@ -38,7 +38,7 @@ final class SimulatedProcess extends CheckedPorts {
     private final @Nullable Replica[] replicas;
     private final @Nullable PartitionView[] shown;
     private final boolean[] flushing;
-    private final ReplicaMemory[] memories;
+    private final CheckpointEntry[] memories;
     private final FileWork files;
     private boolean cleanShutdown;
     private OptionalLong previousEpoch = OptionalLong.empty();
@@ -60,7 +60,7 @@ final class SimulatedProcess extends CheckedPorts {
         this.replicas = new Replica[partitions];
         this.shown = new PartitionView[partitions];
         this.flushing = new boolean[partitions];
-        this.memories = new ReplicaMemory[partitions];
+        this.memories = new CheckpointEntry[partitions];
         this.files = new FileWork(world, this::later);
         Arrays.setAll(memories, node::memory);
     }
@@ -139,7 +139,7 @@ final class SimulatedProcess extends CheckedPorts {
             if (replica != null) {
                 replica.close();
                 replicas[p] = null;
-                memories[p] = ReplicaMemory.NONE;
+                memories[p] = CheckpointEntry.NONE;
             }
             if (node.log(p) != null) {
                 world.trace().add("n" + node.id() + " deletes its replica of p" + p);

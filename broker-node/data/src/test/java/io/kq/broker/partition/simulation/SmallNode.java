@@ -3,7 +3,7 @@ package io.kq.broker.partition.simulation;
 import io.kq.broker.partition.core.follower.FollowerState;
 import io.kq.broker.partition.core.leader.IsrProposal;
 import io.kq.broker.partition.core.leader.Refusal;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +87,7 @@ final class SmallNode implements ReplicaPorts {
             return;
         }
         if (replica == null) {
-            replica = new Replica(id, 0, cluster.cores(), log, this, ReplicaMemory.NONE);
+            replica = new Replica(id, 0, cluster.cores(), log, this, CheckpointEntry.NONE);
         }
         replica.show(view.withoutLateCommits());
     }

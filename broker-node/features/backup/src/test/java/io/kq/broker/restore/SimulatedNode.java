@@ -20,7 +20,7 @@ import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
 import io.kq.log.LogTiering;
 import io.kq.log.PartitionLog;
-import io.kq.log.compaction.CompactionMeans;
+import io.kq.log.compaction.CompactionResources;
 import io.kq.log.compaction.KeyOffsets;
 import io.kq.log.disk.DiskReserve;
 import io.kq.log.disk.DiskTuning;
@@ -147,7 +147,7 @@ final class SimulatedNode implements AutoCloseable {
             bounded.log()
                     .compact(
                             bounded.policy(),
-                            new CompactionMeans(512 * KeyOffsets.SLOT_BYTES, bytes -> {}),
+                            new CompactionResources(512 * KeyOffsets.SLOT_BYTES, bytes -> {}),
                             bounded.committedEnd(),
                             clock.epochMillis());
         }

@@ -99,7 +99,7 @@ final class FetchOnceCall {
     }
 
     private void run(int waitMillisAsked) {
-        boolean news = !refused.isEmpty() || here.hasNews();
+        boolean news = !refused.isEmpty() || here.hasRecordsOrError();
         int waitMillis = news ? 0 : waitMillisAsked;
         int nodeCount = Math.max(1, elsewhere.size() + (here.isEmpty() ? 0 : 1));
         int nodeBytesMax =

@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a partition leader. It advances the high watermark, decides which appends
  * are acknowledged, validates follower subscriptions, and proposes ISR changes.
  *
+ * <p>Unlike in Kafka, followers do not poll. A follower <em>subscribes</em> with its log end and
+ * last epoch. If its log is a prefix of the leader's, the leader pushes batches from there on, and
+ * the follower acknowledges them. Otherwise the leader tells it where to truncate.
+ *
  * <p>A <em>generation</em> numbers a follower's subscriptions, and the <em>own end</em> is the
  * leader's log end, or with fsync its durable end. Rule numbers refer to
  * docs/internals/replication.md, and "R11" and the like to docs/internals/invariants.md.
@@ -221,20 +225,25 @@ public final class LeaderCore {
      * Whether all that the follower has is in the leader's log, or before its start (rule 5).
      *
      * <p>The leader's log must have the follower's last epoch, and that epoch must reach the
-     * follower's end (KIP-101, KIP-279). Nothing before the log start can be compared. An empty log
-     * that starts after the leader's has no epoch to compare: it is trusted only from a replica
-     * that may lead, and any other replica restarts its log.
+     * follower's end (KIP-101, KIP-279). Nothing before the log start can be compared. If the
+     * follower's log is empty but starts after the leader's log start, there is no epoch to
+     * compare. The leader accepts that position only if the follower is eligible to lead. Any other
+     * follower must begin again at the leader's log start.
+     *
+     * <p>In the subscription, {@code logStartOffset}, {@code ownEpoch} and {@code ownEpochEnd}
+     * describe the leader's log: its start, its largest epoch that is not above the follower's last
+     * one, and that epoch's end offset.
      */
-    private static boolean isPrefixOfLeaderLog(Subscribed follower, LeaderState state) {
-        if (follower.endOffset() <= follower.logStartOffset()) {
+    private static boolean isPrefixOfLeaderLog(Subscribed subscription, LeaderState state) {
+        if (subscription.endOffset() <= subscription.logStartOffset()) {
             return true;
         }
-        if (follower.lastEpoch() < 0) {
-            return follower.endOffset() <= state.logEndOffset()
-                    && state.mayLead(follower.replica(), follower.brokerEpoch());
+        if (subscription.lastEpoch() < 0) {
+            return subscription.endOffset() <= state.logEndOffset()
+                    && state.mayLead(subscription.replica(), subscription.brokerEpoch());
         }
-        return follower.ownEpoch() == follower.lastEpoch()
-                && follower.ownEpochEnd() >= follower.endOffset();
+        return subscription.ownEpoch() == subscription.lastEpoch()
+                && subscription.ownEpochEnd() >= subscription.endOffset();
     }
 
     /**
@@ -329,6 +338,7 @@ public final class LeaderCore {
         }
         long retryAtNanos = nowNanos + proposalPauseNanos;
         if (input.outcome() == Outcome.TAKEN) {
+            // Accepted. The proposal stays pending until the image with the new ISR arrives.
             return state;
         }
         // A proposal with an unknown outcome may have been accepted, so its members still count for

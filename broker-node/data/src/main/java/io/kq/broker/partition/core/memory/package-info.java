@@ -1,6 +1,6 @@
 /**
  * What a replica remembers across restarts besides its log: {@link
- * io.kq.broker.partition.core.memory.ReplicaMemory}. Pure; any thread. May call {@code
+ * io.kq.broker.partition.core.memory.CheckpointEntry}. Pure; any thread. May call {@code
  * core.follower} and {@code metadata}.
  */
 @NullMarked

@@ -6,7 +6,7 @@ import io.kq.broker.partition.core.follower.LogEnds;
 import io.kq.broker.partition.core.leader.IsrView;
 import io.kq.broker.partition.core.leader.LeaderState;
 import io.kq.broker.partition.core.leader.LeaderTerm;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.metadata.decision.ReplicaReport;
 import io.kq.metadata.decision.ReplicaReport.EpochStart;
 import io.kq.metadata.image.MetadataImage;
@@ -26,14 +26,14 @@ import java.util.Optional;
  *     of the epoch that its log belongs to) as the leader, or -1
  */
 public record ReplicaState(
-        ReplicaMemory memory,
+        CheckpointEntry memory,
         KnownWatermark watermark,
         long generation,
         boolean restored,
         int markTriedIn) {
 
     /** Before the first role in this process. */
-    public static ReplicaState of(ReplicaMemory saved) {
+    public static ReplicaState of(CheckpointEntry saved) {
         return new ReplicaState(saved, KnownWatermark.NONE, 0, false, -1);
     }
 
@@ -54,7 +54,8 @@ public record ReplicaState(
      * checkpoint entry.
      */
     public ReplicaState withoutLog() {
-        return new ReplicaState(ReplicaMemory.NONE, KnownWatermark.NONE, generation, restored, -1);
+        return new ReplicaState(
+                CheckpointEntry.NONE, KnownWatermark.NONE, generation, restored, -1);
     }
 
     /** Takes over a follower's high watermark and generation. */
@@ -99,14 +100,14 @@ public record ReplicaState(
     /**
      * The replica's checkpoint entry with the current high watermark. New outages are not included.
      */
-    public ReplicaMemory remembered() {
+    public CheckpointEntry remembered() {
         return memory.knowing(watermark);
     }
 
     /** Updates {@link #memory} with the high watermark and outages, for a checkpoint (rule 40). */
     public ReplicaState checkpointed(
             int nodeId, long logEndOffset, PartitionImage partition, MetadataImage image) {
-        ReplicaMemory current = remembered().seeing(nodeId, logEndOffset, partition, image);
+        CheckpointEntry current = remembered().seeing(nodeId, logEndOffset, partition, image);
         return new ReplicaState(current, watermark, generation, restored, markTriedIn);
     }
 

@@ -14,7 +14,7 @@ import java.util.Objects;
 /**
  * The next step of a replica with an open log towards the role that the image gives it. The caller
  * executes the step and calls {@link #next} again, until the result is {@link #FOLLOW}, {@link
- * #WAIT} or {@link #KEEP_LEADING}. It also calls it whenever the replica's file work finishes.
+ * #WAIT} or {@link #KEEP_LEADING}. It also calls it whenever the replica's disk I/O finishes.
  */
 public enum RoleChange {
     /** Resign as leader. */
@@ -23,7 +23,7 @@ public enum RoleChange {
     FOLLOW,
     /** Tell the follower that it follows nobody, and drop it unless it is changing its log. */
     STOP_FOLLOWING,
-    /** Wait for file work to finish. */
+    /** Wait for disk I/O to finish. */
     WAIT,
     /**
      * Replace the log with one that starts at the end of the uploaded records, unless it already
@@ -34,7 +34,7 @@ public enum RoleChange {
      * Sync the log, and save its history mark: a record of this leader epoch, which later elections
      * use to compare logs.
      */
-    SAVE_MARK,
+    SAVE_HISTORY_MARK,
     /** Send the controller its {@link #lateCommit}, and wait for the image that shows it. */
     ANNOUNCE_LATE_COMMIT,
     /** Begin to lead. */
@@ -86,7 +86,7 @@ public enum RoleChange {
             return ALIGN_WITH_TIER;
         }
         if (needsMark(partition, state, log)) {
-            return SAVE_MARK;
+            return SAVE_HISTORY_MARK;
         }
         return Capability.LOG_HISTORIES.isSupportedAt(metadataVersion)
                         && needsAnnouncement(partition, state, log)

@@ -1,12 +1,20 @@
 package io.kq.broker.partition.core.share;
 
 /**
- * What one fetch wants from one partition.
+ * The limits with which one share fetch acquires records from one partition.
  *
+ * <p>With fair delivery ({@link Fairness}), a request is <em>paced</em>: the broker measures how
+ * fast the member acknowledges, and gives it only about a second's worth of records. More would
+ * wait in its buffer, locked, while other members are idle.
+ *
+ * @param recordsMax the client's limit on the number of records
  * @param exact whether {@code recordsMax} also applies within a batch (KIP-1206)
  * @param acquiresMarkers whether transaction markers are delivered, as Kafka's clients expect
- * @param pacedMax with {@link Fairness}, a further limit that also applies within a batch
- * @param taken how many records the response has already
+ * @param workload the member's measured speed, and the count of its locks in all partitions of this
+ *     node
+ * @param pacedMax the limit that follows from the member's speed, which also applies within a
+ *     batch; {@link Long#MAX_VALUE} if the request is not paced
+ * @param taken how many records the response already has from other partitions
  */
 public record AcquireRequest(
         String memberId,
@@ -17,13 +25,15 @@ public record AcquireRequest(
         long pacedMax,
         long taken) {
 
-    /** A request for a whole response, which ignores the member's pace and its other partitions. */
+    /**
+     * Creates a request that is not paced, for an empty response and a member with no other locks.
+     */
     public AcquireRequest(
             String memberId, long recordsMax, boolean exact, boolean acquiresMarkers) {
         this(memberId, recordsMax, exact, acquiresMarkers, new Workload(), Long.MAX_VALUE, 0);
     }
 
-    /** Returns this request, limited to the member's current window. */
+    /** Returns this request, limited to the number of records that the member's speed allows. */
     public AcquireRequest pacedBy(Workload member) {
         return new AcquireRequest(
                 memberId, recordsMax, exact, acquiresMarkers, member, member.window(), taken);
@@ -41,6 +51,7 @@ public record AcquireRequest(
                 records);
     }
 
+    /** Whether the response has no records yet. */
     boolean first() {
         return taken == 0;
     }

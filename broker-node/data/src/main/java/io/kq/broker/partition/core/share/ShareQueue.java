@@ -52,7 +52,11 @@ public final class ShareQueue {
     private final RandomSource random;
     private final Unfinished records;
     private final ShareSnapshot.Skipped skipped;
+
+    /** Decides how many records each member's fetch may acquire. */
     private final Dispatcher dispatcher = new Dispatcher();
+
+    /** The members that hold record locks. */
     private final Holders holders = new Holders();
 
     /** The time of the last {@link #advance}. */

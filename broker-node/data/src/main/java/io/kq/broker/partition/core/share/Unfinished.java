@@ -47,6 +47,10 @@ final class Unfinished {
     /** The first offset that was never delivered or admitted. Invariant: never falls. */
     private long endOffset;
 
+    /**
+     * The offsets beyond the end offset that the group finished elsewhere, such as in a mirror's
+     * source cluster.
+     */
     private FinishedAhead finished = FinishedAhead.NONE;
 
     /**

@@ -61,7 +61,7 @@ public final class Workload {
         return principal;
     }
 
-    /** How many records its next fetch may get. */
+    /** How many records the member's next fetch may get, judging by its measured speed. */
     public synchronized long window() {
         return pace.window();
     }

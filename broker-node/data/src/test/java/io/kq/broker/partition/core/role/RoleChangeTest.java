@@ -3,7 +3,7 @@ package io.kq.broker.partition.core.role;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.partition.core.follower.LogEnds;
-import io.kq.broker.partition.core.memory.ReplicaMemory;
+import io.kq.broker.partition.core.memory.CheckpointEntry;
 import io.kq.broker.partition.core.role.RoleChange.Activity;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.placement.PartitionChange;
@@ -17,7 +17,7 @@ class RoleChangeTest {
 
     private static final Activity IDLE = new Activity(-1, false, false);
     private static final LogEnds LOG = new LogEnds(0, 100, 100, 5);
-    private static final ReplicaState NEW = ReplicaState.of(ReplicaMemory.NONE);
+    private static final ReplicaState NEW = ReplicaState.of(CheckpointEntry.NONE);
 
     private static PartitionImage partition(int leader, int epoch, int uncleanEpoch, int member) {
         List<Integer> none = List.of();
@@ -51,7 +51,7 @@ class RoleChangeTest {
     void triesToMarkItsLogWithTheHistoryBeforeItLeads() {
         ReplicaState committed = NEW.leading(7, 100);
 
-        assertThat(elected(8, 8, committed, LOG)).isEqualTo(RoleChange.SAVE_MARK);
+        assertThat(elected(8, 8, committed, LOG)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
         assertThat(elected(8, 8, committed.triedMark(8), LOG)).isEqualTo(RoleChange.LEAD);
         assertThat(elected(8, 8, committed, LOG.marked(HistoryMark.reaching(8))))
                 .isEqualTo(RoleChange.LEAD);
@@ -67,7 +67,7 @@ class RoleChangeTest {
     void triesOnceToMarkUncommittedRecordsAfterAMissedEpoch() {
         ReplicaState state = NEW.leading(6, 90);
 
-        assertThat(elected(8, 0, state, LOG)).isEqualTo(RoleChange.SAVE_MARK);
+        assertThat(elected(8, 0, state, LOG)).isEqualTo(RoleChange.SAVE_HISTORY_MARK);
         assertThat(elected(8, 0, state.triedMark(8), LOG)).isEqualTo(RoleChange.LEAD);
     }
 
@@ -91,7 +91,8 @@ class RoleChangeTest {
     void confirmsAnInferredLogStartBeforeItLeads() {
         LogEnds inferred = LOG.marked(HistoryMark.NONE.withInferredStart());
 
-        assertThat(elected(8, 0, NEW.leading(7, 100), inferred)).isEqualTo(RoleChange.SAVE_MARK);
+        assertThat(elected(8, 0, NEW.leading(7, 100), inferred))
+                .isEqualTo(RoleChange.SAVE_HISTORY_MARK);
     }
 
     @Test

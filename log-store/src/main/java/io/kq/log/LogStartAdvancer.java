@@ -27,19 +27,22 @@ import org.slf4j.LoggerFactory;
  * point. Methods block and may run on any thread. They hold the sync lock, so one change runs at a
  * time, while appends continue.
  */
-final class LogHead {
+final class LogStartAdvancer {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LogHead.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LogStartAdvancer.class);
 
     private final Path directory;
     private final StoreServices services;
     private final LogContents contents;
+
+    /** Applies retention and compaction policies to the segments. */
     private final SegmentChoice choice;
+
     private final LogWriter writer;
     private final LogSyncer syncer;
     private final ReplicaLog.Checkpointing checkpointing;
 
-    LogHead(
+    LogStartAdvancer(
             Path directory,
             StoreServices services,
             LogContents contents,

@@ -1,6 +1,6 @@
 package io.kq.broker.partition;
 
-import io.kq.broker.partition.follower.FollowerFiles;
+import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.log.PartitionLog;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.runtime.Bugs;
@@ -14,37 +14,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the blocking file work of one replica on the file threads, one task at a time and in order.
+ * Runs the blocking disk I/O of one replica on the file threads, one task at a time and in order.
  *
- * @param here the replica
+ * @param replica the owner of the queue
  * @param loop the registry's event loop
  * @param isHosted whether the registry still hosts the replica; called on the loop
  * @param afterWork runs on the loop after each task
  * @param recreate deletes the log and opens an empty one; blocks
  */
-record ReplicaFiles(
-        HostedPartition here,
+record QueuedReplicaIo(
+        HostedPartition replica,
         EventLoop loop,
         Executor threads,
         BooleanSupplier isHosted,
         Runnable afterWork,
         Supplier<PartitionLog> recreate)
-        implements FollowerFiles {
+        implements ReplicaIo {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(ReplicaFiles.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(QueuedReplicaIo.class);
 
     @Override
     public void run(Runnable work) {
         loop.submit(
                 () -> {
                     if (isHosted.getAsBoolean()) {
-                        here.filesBusyUntil(start(work));
+                        replica.setPendingIo(start(work));
                     }
                 });
     }
 
     private CompletableFuture<?> start(Runnable work) {
-        return here.files()
+        return replica.pendingIo()
                 .thenRunAsync(work, threads)
                 .whenComplete(
                         (done, failure) -> {
@@ -57,17 +57,17 @@ record ReplicaFiles(
     }
 
     private void failed(Throwable failure) {
-        Optional<PartitionLog> log = here.log();
+        Optional<PartitionLog> log = replica.log();
         if (log.isPresent() && Bugs.isBug(failure)) {
             log.get().breaker().trip(failure);
         } else {
-            LOGGER.error("File operation failed partition={}", here.name(), failure);
+            LOGGER.error("File operation failed partition={}", replica.name(), failure);
         }
     }
 
     @Override
     public CompletableFuture<Optional<ProducerSnapshot>> producersAt(long startOffset) {
-        return here.tier().producersForRestart(startOffset);
+        return replica.tier().producersForRestart(startOffset);
     }
 
     @Override

@@ -19,11 +19,11 @@ import java.util.Optional;
  * @param watermarkEpoch the leader epoch in which {@code highWatermark} was learned, or -1
  * @param absences the other replicas that this one saw go down while it was in sync
  */
-public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence> absences) {
+public record CheckpointEntry(long highWatermark, int watermarkEpoch, List<Absence> absences) {
 
-    public static final ReplicaMemory NONE = new ReplicaMemory(0, -1, List.of());
+    public static final CheckpointEntry NONE = new CheckpointEntry(0, -1, List.of());
 
-    public ReplicaMemory {
+    public CheckpointEntry {
         absences = List.copyOf(absences);
     }
 
@@ -51,18 +51,18 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
      * above the log end is evidence of lost records, and stays until a later leader has sent
      * another.
      */
-    public ReplicaMemory knowing(KnownWatermark current) {
+    public CheckpointEntry knowing(KnownWatermark current) {
         boolean newer =
                 current.epoch() > watermarkEpoch
                         || (current.epoch() == watermarkEpoch && current.offset() > highWatermark);
-        return newer ? new ReplicaMemory(current.offset(), current.epoch(), absences) : this;
+        return newer ? new CheckpointEntry(current.offset(), current.epoch(), absences) : this;
     }
 
     /**
      * Returns this entry without the outages that have ended and, if this replica is in sync, with
      * those that have begun.
      */
-    public ReplicaMemory seeing(
+    public CheckpointEntry seeing(
             int nodeId, long logEndOffset, PartitionImage partition, MetadataImage image) {
         boolean inSync = partition.isr().contains(nodeId) && !partition.unclean().contains(nodeId);
         List<Absence> ongoing = new ArrayList<>();
@@ -81,7 +81,7 @@ public record ReplicaMemory(long highWatermark, int watermarkEpoch, List<Absence
         }
         return ongoing.equals(absences)
                 ? this
-                : new ReplicaMemory(highWatermark, watermarkEpoch, ongoing);
+                : new CheckpointEntry(highWatermark, watermarkEpoch, ongoing);
     }
 
     /**

@@ -5,8 +5,8 @@ import io.kq.log.producer.ProducerSnapshot;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Runs the blocking file work of one replica in order. Any thread may submit work. */
-public interface FollowerFiles {
+/** Runs the blocking disk I/O of one replica in order. Any thread may submit work. */
+public interface ReplicaIo {
 
     /** Queues {@code work}, which may block, behind all earlier work. Returns at once. */
     void run(Runnable work);

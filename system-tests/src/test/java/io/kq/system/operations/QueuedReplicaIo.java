@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The segment files of the workload's topic in a data directory that no node has open. */
-final class ReplicaFiles {
+final class QueuedReplicaIo {
 
     private final List<JsonObject> inspection;
 
-    ReplicaFiles(ClusterUnderLoad load, Path dataDirectory) {
+    QueuedReplicaIo(ClusterUnderLoad load, Path dataDirectory) {
         inspection =
                 EmbeddedCli.against(load.cluster())
                         .jsonLines(
