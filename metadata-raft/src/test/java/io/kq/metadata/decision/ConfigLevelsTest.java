@@ -43,12 +43,13 @@ class ConfigLevelsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "group.share.retention.strict.enable, true",
         "max.connections.per.ip, 5",
         "max.connections.per.ip.overrides, 10.0.0.1:5",
         "max.connection.creation.rate, 5",
         "listener.name.out.max.connection.creation.rate, 5"
     })
-    void connectionLimitsNeedLevelTen(String key, String value) {
+    void newBrokerSettingsNeedLevelTen(String key, String value) {
         assertNeedsUpgrade(() -> ConfigLevels.requireForBroker(key, value, atLevel(9)));
         assertThatCode(() -> ConfigLevels.requireForBroker(key, value, atLevel(10)))
                 .doesNotThrowAnyException();

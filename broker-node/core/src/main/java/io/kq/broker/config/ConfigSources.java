@@ -187,6 +187,21 @@ public final class ConfigSources {
                     .ifPresent(warnings);
         }
 
+        /** For a setting that nodes read only from the metadata, so that they all agree on it. */
+        private StartRefusedException notForOneNode(ConfigKey<?> key, Settings settings) {
+            return StartRefusedException.config(
+                    "INVALID_CONFIG",
+                    key.name()
+                            + " was set "
+                            + places.get(key)
+                            + ", but only the cluster's value applies",
+                    "remove it, start the node, and run: kq configs --alter --entity-type brokers"
+                            + " --entity-default --add-config "
+                            + key.name()
+                            + "="
+                            + settings.get(key));
+        }
+
         private void refuse(String reason, String what, String next) {
             problems.add(StartRefusedException.config(reason, what, next));
         }
@@ -320,6 +335,9 @@ public final class ConfigSources {
             if (conflict.isPresent()) {
                 throw StartRefusedException.config(
                         "INVALID_CONFIG", conflict.get(), "lower the first or raise the second");
+            }
+            if (settings.find(ShareGroupKeys.STRICT_RETENTION).isPresent()) {
+                throw notForOneNode(ShareGroupKeys.STRICT_RETENTION, settings);
             }
             Optional<String> lockout = BoundKeys.conflict(settings);
             if (lockout.isPresent()) {

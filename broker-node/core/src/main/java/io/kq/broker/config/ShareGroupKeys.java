@@ -135,8 +135,9 @@ public final class ShareGroupKeys {
                             "Whether a held job stays until it is finished or a dead letter. A"
                                 + " partition then rejects writes at `retention.bytes`. A topic"
                                 + " that has recorded jobs under `true` stays strict, and so do its"
-                                + " copies. Set it for all brokers with `kq configs`. Needs"
-                                + " `metadata.version` 10.")
+                                + " copies. Set it for all brokers with `kq configs`: a node does"
+                                + " not start with it in its own settings. Needs `metadata.version`"
+                                + " 10.")
                     .asClusterWide()
                     .enabledSince(
                             ChangedDefault.STRICT_JOB_HOLDS.level(),

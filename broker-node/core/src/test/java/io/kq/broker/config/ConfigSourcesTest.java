@@ -292,6 +292,16 @@ class ConfigSourcesTest {
     }
 
     @Test
+    void strictJobHoldsAreSetOnlyForTheWholeCluster() {
+        assertThatThrownBy(
+                        () ->
+                                readWithWarnings(
+                                        "group.share.retention.strict.enable=true", Map.of()))
+                .isInstanceOf(StartRefusedException.class)
+                .hasMessageContaining("only the cluster's value applies");
+    }
+
+    @Test
     void aSettingUnderBothOfItsNamesIsAWarning() throws IOException {
         Settings settings =
                 readWithWarnings("log.retention=30d\nlog.retention.ms=3600000\n", Map.of());

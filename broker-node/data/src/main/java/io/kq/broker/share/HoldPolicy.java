@@ -5,6 +5,7 @@ import io.kq.broker.partition.PartitionLeader;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.TierFact;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorSelection;
@@ -15,16 +16,21 @@ import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 
 /**
- * The rules by which one topic keeps jobs beyond retention and compaction, derived from its configs
- * and its cluster. A job is a record that a share group with delivery delays has not finished, or a
- * scheduled record that no group reads yet ("unclaimed"). Pure.
+ * Decides how long one topic keeps jobs that retention or compaction would otherwise delete. Pure.
  *
- * @param millis how much longer than its retention a job is kept, or {@link QueueHolds#OFF}
- * @param strict whether a job is kept even beyond {@code millis} and the topic's size limit, until
- *     it is copied to a dead-letter topic
- * @param stored the topic's {@code share.retention.holders} config, if it has one
- * @param inherited whether this topic is a restored or mirrored copy, and {@code stored} was
- *     recorded for the original
+ * <p>A job is a record that a share group with delivery delays has not finished. A record with a
+ * delivery-time header that no such group is going to deliver is an unclaimed job. It stays until a
+ * group starts to deliver it, or until an operator releases it, which means allows its deletion.
+ * Brokers note a topic's jobs in its {@code share.retention.holders} config, the holders config.
+ *
+ * @param millis how long a job is kept after its retention has ended, or {@link QueueHolds#OFF}
+ * @param strict whether a job is kept even beyond {@code millis} and the topic's size limit, unless
+ *     it is copied to a dead-letter topic. That applies if the cluster has {@link
+ *     JobHoldSettings#STRICT} enabled, or if the holders config says so.
+ * @param stored the parsed holders config, if the topic has one
+ * @param inherited whether a restore or mirror copied the holders config from another topic, and
+ *     this cluster has not rewritten it yet. After the rewrite, only {@link JobHolders#copied}
+ *     shows that the topic is a copy.
  */
 public record HoldPolicy(
         long millis, boolean strict, Optional<JobHolders> stored, boolean inherited) {
@@ -32,7 +38,8 @@ public record HoldPolicy(
     static final HoldPolicy OFF = new HoldPolicy(QueueHolds.OFF, false, Optional.empty(), false);
 
     /**
-     * The value of {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that means "use the node's setting".
+     * The value of the topic config {@link TopicConfig#SHARE_RETENTION_HOLD_MS} that defers to the
+     * broker setting {@link QueueHolds#SETTING}.
      */
     public static final long AS_NODE = -2;
 
@@ -77,16 +84,43 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether the topic may have jobs that it does not record, because they arrived before its
-     * cluster became strict. Only a search of its records finds them.
+     * Whether the topic has no holders config but may have jobs, so that its records must be read
+     * to find them. Appends are checked for jobs, except those from before an upgraded cluster
+     * enabled {@link JobHoldSettings#STRICT}, and those by a mirror or a restore.
      */
-    boolean needsSearch(MetadataImage image) {
-        return strict && stored.isEmpty() && !JobHoldSettings.isStrictByDefault(image);
+    boolean needsSearch(TopicImage topic, MetadataImage image) {
+        return strict
+                && stored.isEmpty()
+                && (!JobHoldSettings.isStrictByDefault(image)
+                        || topic.mirror().isPresent()
+                        || image.tiers().restored().containsKey(topic.id()));
+    }
+
+    /**
+     * Like {@link #needsSearch(TopicImage, MetadataImage)}, for the records of one partition from
+     * an offset on. A copy needs no search once its copied records are gone.
+     */
+    boolean needsSearch(TopicImage topic, MetadataImage image, int partition, long fromOffset) {
+        return needsSearch(topic, image)
+                && (!JobHoldSettings.isStrictByDefault(image)
+                        || fromOffset < copiedEnd(topic, image, partition));
+    }
+
+    /** The end of the records that a mirror or a restore has put into the partition. */
+    private static long copiedEnd(TopicImage topic, MetadataImage image, int partition) {
+        if (topic.isReadOnly()) {
+            return Long.MAX_VALUE;
+        }
+        List<Long> cutover = topic.mirror().map(MirroredTopic::cutoverOffsets).orElse(List.of());
+        TierFact.Restored restored = image.tiers().restored().get(topic.id());
+        return Math.max(
+                partition < cutover.size() ? cutover.get(partition) : 0,
+                restored == null ? 0 : restored.endOffset(partition));
     }
 
     /** Whether every unclaimed job must be found and kept. */
     boolean mayHaveUnclaimed(TopicImage topic, MetadataImage image) {
-        return (stored.isPresent() || needsSearch(image)) && keepsUnclaimed(topic, image);
+        return (stored.isPresent() || needsSearch(topic, image)) && keepsUnclaimed(topic, image);
     }
 
     /** The share groups that the topic names as its holders. */
@@ -95,8 +129,8 @@ public record HoldPolicy(
     }
 
     /**
-     * The offset before which a group has skipped the partition's jobs without taking them over, or
-     * 0.
+     * The offset before which a group without delays started past unclaimed jobs and so will never
+     * deliver them, or 0.
      */
     long skippedEnd(int partition) {
         return stored.map(one -> one.skippedEnd(partition)).orElse(0L);
@@ -134,16 +168,15 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether unclaimed jobs are kept until a group takes them over or an operator releases them,
-     * and not only for {@link UnclaimedJobs#WORKER_WAIT}. Jobs cannot be released on a read-only
-     * mirrored topic, so it does not keep those of groups that its mirror does not copy.
+     * Whether unclaimed jobs are kept without a time limit. Otherwise they are kept for only {@link
+     * UnclaimedJobs#WORKER_WAIT} after their delivery time, to give a group time to start. An
+     * operator cannot release jobs on a read-only mirrored topic, so it does not keep those of
+     * groups that its mirror does not copy.
      */
     boolean keepsUnclaimed(TopicImage topic, MetadataImage image) {
         return strict
                 && !QueueHolds.hasDeadLetters(topic)
-                && (!topic.isReadOnly()
-                        || (stored.isPresent()
-                                && (groups().isEmpty() || mirrorsAnyGroup(topic, image))));
+                && (!topic.isReadOnly() || groups().isEmpty() || mirrorsAnyGroup(topic, image));
     }
 
     private boolean mirrorsAnyGroup(TopicImage topic, MetadataImage image) {
@@ -160,9 +193,9 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether a restored or mirrored topic still waits for the groups of its original to appear.
-     * Until then any record may be their job, because a group's own delay applies to records
-     * without a delivery-time header.
+     * Whether a restored or mirrored topic keeps all its records because the share groups of its
+     * original do not exist here yet. Any record may be their job, because a group's own delay also
+     * applies to records without a delivery-time header.
      */
     boolean awaitsGroups(TopicImage topic, MetadataImage image, long nowMillis) {
         long copiedMillis =

@@ -64,6 +64,12 @@ public final class QueueHolds implements Holder {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(2);
 
     /**
+     * The least time between two calls of {@link Directory#controllerIndex}. Each is a metadata
+     * write, and a busy log cleaner asks for one after every pass.
+     */
+    private static final Duration METADATA_CHECK_PAUSE = Duration.ofSeconds(1);
+
+    /**
      * The calls to group coordinators, partition leaders and the controller. None blocks, and each
      * ends within a timeout.
      */
@@ -136,8 +142,14 @@ public final class QueueHolds implements Holder {
         this.groups = new HoldingGroups(metadata, partitions.host(), directory);
         this.recorder = new HoldRecorder(groups, directory, metadata, setting, environment.clock());
         this.directory = directory;
-        this.controllerIndex = new SharedLookups<>(directory::controllerIndex);
+        this.controllerIndex = new SharedLookups<>(directory::controllerIndex, this::pauseChecks);
         partitions.useFirstSnapshots(this::firstSnapshot);
+    }
+
+    private CompletableFuture<Void> pauseChecks() {
+        CompletableFuture<Void> pause = new CompletableFuture<>();
+        environment.timers().schedule(METADATA_CHECK_PAUSE, () -> pause.complete(null));
+        return pause;
     }
 
     /**
@@ -155,12 +167,15 @@ public final class QueueHolds implements Holder {
                 topic != null && policy.mayHaveUnclaimed(topic, metadata.get())
                         ? policy.releasedEnd(topic, leader)
                         : offset;
-        if (topic == null || from >= offset) {
+        int partition = key.partition().partition();
+        if (topic == null
+                || from >= offset
+                || (policy.stored().isEmpty()
+                        && !policy.needsSearch(topic, metadata.get(), partition, from))) {
             return completedFuture(ShareSnapshot.startingAt(offset, epoch));
         }
 
         boolean delays = groups.rules(key.groupId()).delays();
-        int partition = key.partition().partition();
         ShareSnapshot behindJobs =
                 ShareSnapshot.startingAt(offset, epoch, new ShareSnapshot.Skipped(offset, false));
         return groups.readersOf(key.partition(), policy)
@@ -177,7 +192,9 @@ public final class QueueHolds implements Holder {
                                                 epoch,
                                                 new ShareSnapshot.Skipped(offset, true)));
                             }
-                            return unclaimedEnd <= policy.skippedEnd(partition)
+                            // A read-only copy gets its holders config only from its source.
+                            boolean recordable = policy.stored().isPresent() || !topic.isReadOnly();
+                            return !recordable || unclaimedEnd <= policy.skippedEnd(partition)
                                     ? completedFuture(behindJobs)
                                     : recorder.recordSkip(topic, partition, unclaimedEnd)
                                             .thenApply(stored -> behindJobs);
@@ -283,7 +300,7 @@ public final class QueueHolds implements Holder {
                         topic ->
                                 !groups.delaying().isEmpty()
                                         || recorder.hasJobs(topic)
-                                        || policyOf(topic).needsSearch(metadata.get()))
+                                        || policyOf(topic).needsSearch(topic, metadata.get()))
                 .map(topic -> policyOf(topic).millis())
                 .orElse(OFF);
     }
@@ -389,15 +406,28 @@ public final class QueueHolds implements Holder {
             return List.of();
         }
         HoldPolicy policy = policyOf(topic);
-        return policy.millis() == 0 && !policy.strict()
-                ? List.of()
-                : compacting
+        if (policy.millis() == 0 && !policy.strict()) {
+            return List.of();
+        }
+        List<Hold> holds =
+                compacting
                         .computeIfAbsent(
                                 Replica.of(log, image),
                                 first ->
                                         new CompactionHolds(
                                                 log, groups, directory, partitions.host()))
                         .holds(topic, policy, committedEnd);
+        // Only a recorded hold travels with copies and can be released.
+        if (holds.stream().anyMatch(QueueHolds::isUnclaimedJob)) {
+            recorder.onScheduledJob(topic);
+        }
+        return holds;
+    }
+
+    private static boolean isUnclaimedJob(Hold hold) {
+        return hold.kind() == Hold.Kind.UNCLAIMED_JOBS
+                && hold.isKnown()
+                && hold.offset() != Hold.NO_RECORD;
     }
 
     @Override

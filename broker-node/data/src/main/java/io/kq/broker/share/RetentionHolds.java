@@ -158,9 +158,14 @@ final class RetentionHolds {
             return completedFuture(leader.reads().logStartOffset());
         }
         long end = readers.unclaimedEnd(expiry.end());
-        boolean hasJobs = recorder.hasJobs(topic) || policy.needsSearch(readers.lookup().image());
-        // Jobs may exist that the topic does not record: earlier releases did not search batches on
-        // append, and a restored or mirrored topic may have such records.
+        boolean hasJobs =
+                recorder.hasJobs(topic)
+                        || policy.needsSearch(
+                                topic,
+                                readers.lookup().image(),
+                                leader.partition().partition(),
+                                leader.reads().logStartOffset());
+        // Without a strict policy, jobs may exist that the topic does not record.
         boolean mayHaveJobs =
                 hasJobs
                         || groups.delaying().stream()

@@ -14,13 +14,22 @@ import org.jspecify.annotations.Nullable;
 final class SharedLookups<T> {
 
     private final Supplier<CompletableFuture<T>> lookUp;
+    private final Supplier<CompletableFuture<Void>> pause;
 
-    // The lookup that was started or queued last. Guarded by this.
+    // The lookup that was started or queued last, with its pause. Guarded by this.
     private CompletableFuture<?> latest = completedFuture(null);
     private @Nullable CompletableFuture<T> queued;
 
     SharedLookups(Supplier<CompletableFuture<T>> lookUp) {
+        this(lookUp, () -> completedFuture(null));
+    }
+
+    /**
+     * @param pause starts when a lookup has ended, and delays the next one until it completes
+     */
+    SharedLookups(Supplier<CompletableFuture<T>> lookUp, Supplier<CompletableFuture<Void>> pause) {
         this.lookUp = lookUp;
+        this.pause = pause;
     }
 
     /** The result of a lookup that starts after this call. */
@@ -33,7 +42,7 @@ final class SharedLookups<T> {
                 return queued;
             }
             previous = latest;
-            latest = result;
+            latest = result.handle((value, failure) -> true).thenCompose(ended -> pause.get());
             queued = result;
         }
         var unused = previous.whenComplete((done, failure) -> turn.complete(null));

@@ -298,6 +298,28 @@ class MirrorIT {
         }
     }
 
+    @Test
+    void aPromotedTopicFindsTheJobsThatItsSourceNeverRecorded() throws Exception {
+        source.create("t-unrecorded", Map.of("share.retention.hold.ms", "-1"));
+        try (var producer = source.producer(Map.of())) {
+            var job = Side.record("t-unrecorded", "overdue");
+            job.headers().add(DeliveryTime.HEADER, DeliveryTime.format(1));
+            producer.send(job).get();
+        }
+        Operator operator = mirror("unrecorded");
+        operator.run(new MirrorCommand.Promote(List.of(), false, Operator.TIMEOUT));
+        operator.run(new MirrorCommand.Delete(true));
+        target.set(ConfigResource.Type.TOPIC, "t-unrecorded", "share.retention.hold.ms", "1000");
+        target.set(ConfigResource.Type.TOPIC, "t-unrecorded", "retention.ms", "100");
+
+        eventually("the hold", () -> westHolders("t-unrecorded").contains("unclaimed_jobs"));
+        assertThat(westStart("t-unrecorded")).isZero();
+    }
+
+    private static List<String> westHolders(String topic) {
+        return westAdmin.describeHolds(topic).join().stream().map(hold -> hold.kind()).toList();
+    }
+
     private static void setWestHold(Optional<String> value) {
         westAdmin
                 .alterConfigs(

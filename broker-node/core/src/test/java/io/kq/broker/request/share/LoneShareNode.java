@@ -17,6 +17,7 @@ import io.kq.broker.request.log.TransactionEnlister;
 import io.kq.broker.share.QueueHolds;
 import io.kq.log.LogStore;
 import io.kq.log.LogStoreConfig;
+import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.group.ShareStart;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.Clock;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The request layer of node 1 over real logs, with a test's metadata and coordinator. */
 final class LoneShareNode implements AutoCloseable {
@@ -45,6 +47,11 @@ final class LoneShareNode implements AutoCloseable {
 
     /** The index of the controller's metadata. */
     volatile CompletableFuture<Long> controllerIndex = completedFuture(0L);
+
+    final AtomicInteger controllerIndexCalls = new AtomicInteger();
+
+    /** The changes of topic configs that the node has requested. None is applied. */
+    final List<AlterTopicConfigs> configChanges = new CopyOnWriteArrayList<>();
 
     private final List<Throwable> faults = new CopyOnWriteArrayList<>();
 
@@ -99,8 +106,11 @@ final class LoneShareNode implements AutoCloseable {
                                 registry,
                                 logs,
                                 topic -> completedFuture(metadata.internalTopic(topic.name(), 1)),
-                                change -> completedFuture(null),
-                                () -> controllerIndex,
+                                change -> completedFuture(configChanges.add(change)),
+                                () -> {
+                                    controllerIndexCalls.incrementAndGet();
+                                    return controllerIndex;
+                                },
                                 (groupId, ids) ->
                                         coordinator.thenApply(ready -> Map.copyOf(starts)),
                                 groupId -> coordinator.thenApply(ready -> Map.copyOf(starts)),

@@ -23,6 +23,7 @@ import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
 import io.kq.runtime.Clock;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +108,41 @@ class StaleMetadataHoldsTest {
         eventually("compaction up to the job", () -> compactableEnd() == 1);
     }
 
+    @Test
+    void anIdleFollowerChecksItsMetadataOnce() {
+        append(List.of());
+        follow();
+        eventually("compaction", () -> compactableEnd() == 1);
+
+        for (int i = 0; i < 1_000; i++) {
+            assertThat(compactableEnd()).isEqualTo(1);
+        }
+
+        assertThat(node.controllerIndexCalls).hasValue(1);
+    }
+
+    @Test
+    void aNodeChecksItsMetadataAtMostOncePerSecond() {
+        long startNanos = Clock.system().nanoTime();
+        for (int i = 0; i < 20; i++) {
+            String topic = "state-" + i;
+            metadata.topic(topic, Map.of("cleanup.policy", "compact"), 1);
+            eventually("a leader", () -> node.leader(topic).isLeading());
+            append(topic, List.of());
+            follow(topic);
+        }
+        eventually(
+                "every partition is checked",
+                () ->
+                        node.registry.compacted().stream()
+                                        .filter(one -> one.committedEnd() == 1)
+                                        .count()
+                                == 20);
+        long seconds = Duration.ofNanos(Clock.system().nanoTime() - startNanos).toSeconds();
+
+        assertThat((long) node.controllerIndexCalls.get()).isBetween(1L, seconds + 1);
+    }
+
     private void recordHold() {
         metadata.apply(
                 new TopicConfigChanged(
@@ -116,8 +152,12 @@ class StaleMetadataHoldsTest {
     }
 
     private void follow() {
-        PartitionLeader leader = node.leader("jobs");
-        metadata.lead("jobs", 0, 2, List.of(1, 2), List.of(1, 2));
+        follow("jobs");
+    }
+
+    private void follow(String topic) {
+        PartitionLeader leader = node.leader(topic);
+        metadata.lead(topic, 0, 2, List.of(1, 2), List.of(1, 2));
         eventually("a follower", () -> !leader.isLeading() && !node.registry.compacted().isEmpty());
     }
 
@@ -126,9 +166,13 @@ class StaleMetadataHoldsTest {
     }
 
     private void append(List<BatchRecord.Header> headers) {
+        append("jobs", headers);
+    }
+
+    private void append(String topic, List<BatchRecord.Header> headers) {
         RecordBatchBuilder batch = new RecordBatchBuilder(0);
         batch.append(Clock.system().epochMillis(), new byte[1], new byte[1], headers);
-        new StateLog(node.leader("jobs"), Clock.system())
+        new StateLog(node.leader(topic), Clock.system())
                 .append(batch.build(CompressionCodec.NONE))
                 .join();
     }

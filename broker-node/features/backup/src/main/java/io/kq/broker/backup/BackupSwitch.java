@@ -1,14 +1,12 @@
 package io.kq.broker.backup;
 
 import io.kq.broker.config.Settings;
-import io.kq.broker.config.ShareGroupKeys;
 import io.kq.broker.config.TieringKeys;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.ConfigAdmin;
 import io.kq.broker.request.admin.ConfigEdit;
 import io.kq.broker.request.admin.ConfigResource;
 import io.kq.metadata.image.BackupSettings;
-import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
@@ -27,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores a node's static settings of the cluster backup and of job holds for all brokers, unless
- * they have a value. It never turns the backup off: a node whose file lacks the line must not
- * delete it. One thread; blocking.
+ * Stores a node's static settings of the cluster backup for all brokers, unless they have a value.
+ * It never turns the backup off: a node whose file lacks the line must not delete it. One thread;
+ * blocking.
  */
 public final class BackupSwitch {
 
@@ -63,8 +61,6 @@ public final class BackupSwitch {
         if (waitMillis != Quantity.millis(BackupSettings.COMPACTION_WAIT_DEFAULT)) {
             wanted.put(BackupSettings.COMPACTION_WAIT, waitMillis + "ms");
         }
-        settings.find(ShareGroupKeys.STRICT_RETENTION)
-                .ifPresent(strict -> wanted.put(JobHoldSettings.STRICT, strict.toString()));
         this.image = image;
         this.configs = configs;
         this.clock = clock;

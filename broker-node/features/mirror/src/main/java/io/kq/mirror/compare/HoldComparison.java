@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Compares how long each cluster keeps a topic's unfinished jobs beyond its retention. */
 final class HoldComparison {
@@ -48,13 +49,19 @@ final class HoldComparison {
     Optional<String> shorterThan(Map<String, String> source, TopicImage copy) {
         HoldPolicy policy =
                 HoldPolicy.of(copy, round.target().image(), round.local().retentionHoldMillis());
+        return difference(source, policy, () -> unrecordedHold(source, copy.name()));
+    }
+
+    /** Pure. {@code unrecorded} supplies the hold of a source topic that has recorded none. */
+    static Optional<String> difference(
+            Map<String, String> source, HoldPolicy policy, Supplier<Long> unrecorded) {
         long here = policy.millis();
         long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(source);
         Optional<JobHolders> stored =
                 JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(source));
         long there =
                 stored.map(holders -> own == HoldPolicy.AS_NODE ? holders.holdMillis() : own)
-                        .orElseGet(() -> unrecordedHold(source, copy.name()));
+                        .orElseGet(unrecorded);
         if (there <= Math.max(0, here)
                 && own != QueueHolds.OFF
                 && stored.filter(JobHolders::strict).isPresent()

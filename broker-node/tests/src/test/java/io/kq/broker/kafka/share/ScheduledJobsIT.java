@@ -352,6 +352,32 @@ class ScheduledJobsIT {
     }
 
     @Test
+    void aRestoredTopicFindsTheJobsThatItsOriginalNeverRecorded() throws Exception {
+        String hold = "share.retention.hold.ms";
+        JobQueue queue =
+                new JobQueue(cluster, admin, "unrecorded")
+                        .create(1, TIERED, SMALL_SEGMENTS, hold + "=-1");
+        send(queue, "plain", 0);
+        send(queue, "reminder", inMillis(-Duration.ofDays(30).toMillis()));
+        admin.deleteTopic(queue.name()).join();
+        admin.deletedTopics().restore(TopicRestore.of(queue.name())).join();
+
+        ConfigResource topic = ConfigResource.topic(queue.name());
+        queue.configure(topic, hold + "=1000", "retention.ms=100");
+        eventually("the hold", () -> holdersOf(queue).contains("unclaimed_jobs"));
+        assertThat(offset(queue, OffsetSpec.earliest())).isLessThanOrEqualTo(1);
+
+        eventually(
+                "its record",
+                () ->
+                        describedConfigs(queue)
+                                .getOrDefault("share.retention.holders", "")
+                                .contains("strict=true"));
+        queue.configure(topic, "share.retention.holders=none");
+        eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 2);
+    }
+
+    @Test
     void deletingTheLastGroupGivesUpOnlyEarlierJobs() throws Exception {
         JobQueue queue = latestQueue("deleted").create(1, SMALL_SEGMENTS).subscribe();
         send(queue, "given-up", inMillis(-1_000));

@@ -1,0 +1,224 @@
+package io.kq.broker.request.share;
+
+import static io.kq.runtime.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.PartitionLeader;
+import io.kq.broker.request.RequestContext;
+import io.kq.broker.request.TestPolicy;
+import io.kq.broker.share.QueueHolds;
+import io.kq.broker.share.ShareRead;
+import io.kq.broker.statelog.StateLog;
+import io.kq.log.retention.RetentionPolicy;
+import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.JobHoldSettings;
+import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
+import io.kq.metadata.record.MetadataRecord.MirrorChanged;
+import io.kq.metadata.record.MetadataRecord.TierChanged;
+import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
+import io.kq.metadata.record.TierFact;
+import io.kq.protocol.DeliveryTime;
+import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.mirror.MirrorLink;
+import io.kq.protocol.mirror.MirrorSelection;
+import io.kq.protocol.mirror.MirroredTopic;
+import io.kq.protocol.record.BatchRecord;
+import io.kq.protocol.record.CompressionCodec;
+import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.runtime.Clock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A strict cluster keeps a job that arrived without being recorded in its topic's configs. */
+class UnrecordedJobsTest {
+
+    private static final String HOLDERS = "share.retention.holders";
+    private static final long JOB = 1;
+    private static final long END = 3;
+
+    /** Why the topic has no record of a strict hold. */
+    enum History {
+        OPTED_IN,
+        RESTORED,
+        PROMOTED,
+        MIRRORING,
+        MIRRORING_A_LENIENT_HOLD
+    }
+
+    private final HandMadeMetadata metadata = new HandMadeMetadata();
+    private final Map<TopicIdPartition, ShareStart> starts = new ConcurrentHashMap<>();
+    private LoneShareNode node;
+    private TopicIdPartition jobs;
+
+    @BeforeEach
+    void start(@TempDir Path directory) {
+        metadata.broker(1, 2001, 1);
+        metadata.metadataVersion(FeatureLevel.METADATA_0_6);
+        metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6));
+        jobs =
+                new TopicIdPartition(
+                        metadata.topic(
+                                "jobs",
+                                Map.of("cleanup.policy", "compact,delete", "segment.bytes", "4096"),
+                                1),
+                        0);
+        node = new LoneShareNode(directory, metadata, starts, QueueHolds.DEFAULT_MILLIS);
+
+        long overdueMillis = Clock.system().epochMillis() - Duration.ofDays(30).toMillis();
+        append(List.of());
+        append(
+                List.of(
+                        new BatchRecord.Header(
+                                DeliveryTime.HEADER, DeliveryTime.format(overdueMillis))));
+        append(List.of());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void retentionStopsAtTheJob(History history) {
+        apply(history);
+
+        assertThat(expireAll()).isEqualTo(JOB);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void compactionStopsAtTheJob(History history) {
+        apply(history);
+
+        // A mirror has a hold of its own, which can be lower.
+        Hold job = new Hold(Hold.Kind.UNCLAIMED_JOBS, "", JOB);
+        eventually(
+                "the hold",
+                () -> {
+                    assertThat(compactableEnd()).isLessThanOrEqualTo(JOB);
+                    return node.shares.holds().stream().anyMatch(one -> one.hold().equals(job));
+                });
+    }
+
+    @Test
+    void aJobThatCompactionFindsIsRecorded() {
+        apply(History.OPTED_IN);
+
+        eventually("the record", () -> compactableEnd() == JOB && !node.configChanges.isEmpty());
+        assertThat(
+                        node.configChanges
+                                .get(0)
+                                .changes()
+                                .getOrDefault(HOLDERS, Optional.empty())
+                                .orElse(""))
+                .contains("strict=true");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OPTED_IN", "RESTORED", "PROMOTED"})
+    void theFirstGroupAtLatestGetsTheJob(History history) {
+        apply(history);
+        metadata.groupConfig("workers", "share.delivery.delay.ms", "0");
+        starts.put(jobs, new ShareStart(1, ShareStart.BY_CONFIG));
+        RequestContext root = new TestPolicy().context(TestPolicy.ROOT);
+        var one = new ShareFetchLimits(1, true, 1, 1 << 20, Duration.ofSeconds(20), false, false);
+
+        List<ShareRead> reads =
+                node.shares
+                        .session(new PlainShareFetch.Member(root, "workers", "a"))
+                        .fetch(root, List.of(jobs), one)
+                        .join()
+                        .reads();
+        reads.forEach(read -> read.slice().close());
+
+        assertThat(reads).hasSize(1);
+        assertThat(reads.get(0).acquired().get(0).firstOffset()).isEqualTo(JOB);
+    }
+
+    /** The planted job shows whether retention reads the records. */
+    @Test
+    void retentionDoesNotSearchATopicThatHasNoCopiedRecords() {
+        assertThat(expireAll()).as("an original").isEqualTo(END);
+
+        mirror(MirroredTopic.State.PROMOTED, List.of(0L));
+        assertThat(expireAll()).as("promoted while it was empty").isEqualTo(END);
+    }
+
+    private void apply(History history) {
+        switch (history) {
+            case OPTED_IN -> {
+                metadata.apply(
+                        new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_5));
+                metadata.apply(
+                        new BrokerConfigChanged(
+                                BrokerConfigChanged.ALL,
+                                JobHoldSettings.STRICT,
+                                Optional.of("true")));
+            }
+            case RESTORED ->
+                    metadata.apply(
+                            new TierChanged(
+                                    new TierFact.Restored(jobs.topicId(), 0, List.of(END))));
+            case PROMOTED -> mirror(MirroredTopic.State.PROMOTED, List.of(END));
+            case MIRRORING -> mirror(MirroredTopic.State.MIRRORING, List.of());
+            case MIRRORING_A_LENIENT_HOLD -> {
+                mirror(MirroredTopic.State.MIRRORING, List.of());
+                metadata.apply(
+                        new TopicConfigChanged(
+                                jobs.topicId(), HOLDERS, Optional.of("origin=other@1,hold.ms=1")));
+            }
+        }
+    }
+
+    private void mirror(MirroredTopic.State state, List<Long> cutover) {
+        // A mirror that copies no configs leaves retention to this cluster.
+        var skipped = Set.of(MirrorSelection.Part.TOPIC_CONFIGS);
+        MirrorSelection all =
+                new MirrorSelection(List.of(), List.of(), List.of(), List.of(), skipped, false, 0);
+        metadata.apply(
+                new MirrorChanged(
+                        new MirrorLink("dr", "source", 1, all, MirrorLink.State.ACTIVE, 0)));
+        metadata.apply(
+                new MirrorChanged(
+                        new MirroredTopic(
+                                jobs.topicId(), "dr", "source-id", 0, 0, true, state, cutover)));
+    }
+
+    private long expireAll() {
+        PartitionLeader leader = node.leader("jobs");
+        RetentionPolicy policy = new RetentionPolicy(1, -1);
+        return leader.reads()
+                .holds()
+                .planRetention(leader, policy, asked -> asked.equals(policy) ? END : 0)
+                .join()
+                .end();
+    }
+
+    private long compactableEnd() {
+        return node.registry.compacted().get(0).committedEnd();
+    }
+
+    private void append(List<BatchRecord.Header> headers) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(0);
+        batch.append(Clock.system().epochMillis(), new byte[1], new byte[3_000], headers);
+        new StateLog(node.leader("jobs"), Clock.system())
+                .append(batch.build(CompressionCodec.NONE))
+                .join();
+    }
+}
