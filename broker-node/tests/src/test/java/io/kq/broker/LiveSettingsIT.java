@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.ByteString;
 import io.grpc.stub.AbstractStub;
+import io.kq.broker.config.BoundKeys;
 import io.kq.broker.config.ConfigKey;
 import io.kq.broker.config.GroupKeys;
 import io.kq.broker.config.KeyCatalog;
@@ -43,11 +44,13 @@ import io.kq.v1.ReplicaReassignment;
 import io.kq.v1.TopicServiceGrpc;
 import io.kq.v1.TopicServiceGrpc.TopicServiceBlockingStub;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -100,7 +103,13 @@ class LiveSettingsIT {
                     Map.entry(NodeKeys.FLUSH, this::eachWriteIsSynced),
                     Map.entry(NodeKeys.DISK_RESERVE, this::diskIsFullAndThenIsNot),
                     Map.entry(NodeKeys.MAX_INFLIGHT_BYTES, this::answerIsTooMuch),
-                    Map.entry(NodeKeys.LOGGING_LEVEL, this::moreIsLogged));
+                    Map.entry(NodeKeys.LOGGING_LEVEL, this::moreIsLogged),
+                    rejectsTopic(TopicKeys.POLICY_MIN_REPLICAS, "2"),
+                    rejectsTopic(TopicKeys.POLICY_MAX_PARTITIONS, "1"),
+                    rejectsTopic(TopicKeys.POLICY_NAME_PATTERN, "team-.*"),
+                    rejectsConnection(BoundKeys.MAX_CONNECTIONS_PER_IP, "1"),
+                    rejectsConnection(BoundKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES, "127.0.0.1:0"),
+                    Map.entry(BoundKeys.MAX_CONNECTION_CREATION_RATE, this::connectionsWait));
 
     @BeforeAll
     void start(@TempDir Path temporary) {
@@ -169,6 +178,58 @@ class LiveSettingsIT {
 
         assertThatThrownBy(() -> topics().getTopic(lookup.setName("other").build()))
                 .hasMessageContaining("Topic 'other' does not exist");
+    }
+
+    private Map.Entry<ConfigKey<?>, Effect> rejectsTopic(ConfigKey<?> rule, String value) {
+        CreateTopicRequest.Builder request =
+                CreateTopicRequest.newBuilder().setPartitionCount(2).setReplicationFactor(1);
+        return Map.entry(
+                rule,
+                topic -> {
+                    assertThat(topics().createTopic(request.setName(topic).build()).getCreated())
+                            .isTrue();
+                    set(rule, value);
+                    assertThatThrownBy(
+                                    () ->
+                                            topics().createTopic(
+                                                            request.setName(topic + "-2").build()))
+                            .hasMessageContaining(rule.name());
+                });
+    }
+
+    /** The test's own channel is connected already, and stays so. */
+    private Map.Entry<ConfigKey<?>, Effect> rejectsConnection(ConfigKey<?> limit, String value) {
+        return Map.entry(
+                limit,
+                topic -> {
+                    assertThat(greeting()).doesNotContain(limit.name());
+                    set(limit, value);
+                    eventually("a connection is rejected", () -> greeting().contains(limit.name()));
+                });
+    }
+
+    private void connectionsWait(String topic) {
+        set(BoundKeys.MAX_CONNECTION_CREATION_RATE, "1");
+        eventually(
+                "a connection has waited",
+                () -> {
+                    for (int i = 0; i < 3; i++) {
+                        assertThat(greeting()).isNotEmpty();
+                    }
+                    return metric("kq_connections_delayed_total") > 0;
+                });
+    }
+
+    /** The node's first bytes to a new HTTP/2 client. */
+    private String greeting() throws IOException {
+        try (Socket socket = new Socket(node.address().host(), node.address().port())) {
+            socket.setSoTimeout(30_000);
+            socket.getOutputStream()
+                    .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            byte[] response = new byte[256];
+            int length = socket.getInputStream().read(response);
+            return new String(response, 0, Math.max(0, length), StandardCharsets.US_ASCII);
+        }
     }
 
     private static <S extends AbstractStub<S>> S soon(S stub) {
@@ -398,7 +459,10 @@ class LiveSettingsIT {
     }
 
     private double syncs() throws IOException, InterruptedException {
-        String name = "kq_log_fsync_duration_seconds_count";
+        return metric("kq_log_fsync_duration_seconds_count");
+    }
+
+    private double metric(String name) throws IOException, InterruptedException {
         return HttpClient.newHttpClient()
                 .send(
                         HttpRequest.newBuilder(
