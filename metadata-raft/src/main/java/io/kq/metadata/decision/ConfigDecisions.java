@@ -34,7 +34,10 @@ public final class ConfigDecisions {
     /** This many partition changes fit in a batch with room to spare. */
     static final int PARTITIONS_PER_BATCH_MAX = 4_000;
 
-    /** Topic configs may always take this much heap, so that a full cluster can set retention. */
+    /**
+     * Topic configs may always take this much heap, so that retention can still be configured when
+     * the heap budget for metadata is used up.
+     */
     static final long GUARANTEED_CONFIG_BYTES = 1 << 20;
 
     private ConfigDecisions() {}
@@ -132,7 +135,8 @@ public final class ConfigDecisions {
      */
     public static Decision<Integer> alter(AlterBrokerConfigs operation, MetadataImage image) {
         int id = operation.brokerId();
-        // Nodes use this to learn the latest index. A deposed controller cannot commit the record.
+        // A node sends an empty change to learn the latest metadata index. Committing a no-op
+        // proves that this controller is still active, so that the index is current.
         if (id == BrokerConfigChanged.ALL
                 && operation.changes().isEmpty()
                 && !operation.validateOnly()) {

@@ -23,7 +23,7 @@ public final class BackupSettings {
 
     private BackupSettings() {}
 
-    /** Whether restore points keep the records of DeleteRecords and of deleted topics. */
+    /** Whether restore points keep records that DeleteRecords or a topic deletion has removed. */
     public static boolean keepsDeleted(MetadataImage image) {
         return find(KEEP_DELETED, image)
                 .map(Boolean::parseBoolean)

@@ -26,8 +26,8 @@ import org.pcollections.TreePSet;
  * @param pointers the pointer of each partition whose leader has committed one
  * @param tombstones the tiers that have ended, and whose objects may still have to be deleted
  * @param claim identifies the cluster's object store, and is empty until that is first used
- * @param formerlyCompacted the ids of topics whose compaction was turned off, or is set only by a
- *     broker's own settings
+ * @param formerlyCompacted the ids of topics whose logs may be compacted although their configs do
+ *     not say so: compaction was turned off, or only a broker's own settings enable it
  * @param kept the deleted topics that can still be restored
  * @param restored for each restored topic, by id, where its inherited records end. This is kept
  *     even after the topic's tier has ended

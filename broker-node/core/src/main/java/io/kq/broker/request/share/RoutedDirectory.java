@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Routes the requests of {@link QueueHolds} to group coordinators, partition leaders and the
- * controller.
+ * Gives {@link QueueHolds}, which keeps retention from deleting records that share groups still
+ * need, access to the cluster: its group coordinators, partition leaders and controller.
  */
 record RoutedDirectory(ShareHost host, ShareRouter router) implements QueueHolds.Directory {
 

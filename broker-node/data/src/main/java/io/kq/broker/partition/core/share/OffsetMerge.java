@@ -8,8 +8,9 @@ import java.util.PriorityQueue;
 import java.util.function.Supplier;
 
 /**
- * Iterates over the records of ranges and parked pages in offset order. A page is decoded only when
- * the iteration reaches it.
+ * Iterates over a share partition's records in offset order. Some are in a list of ranges. Others
+ * are in parked pages, which compactly encode records whose delivery is postponed. A page is
+ * decoded only when the iteration reaches it.
  */
 final class OffsetMerge {
     /** A list of ranges or a page, whose records below {@code from} have been consumed. */
