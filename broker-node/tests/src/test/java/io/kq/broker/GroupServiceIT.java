@@ -271,7 +271,7 @@ class GroupServiceIT {
                         good.clone().setTopicPattern("("),
                         good.clone().setTopicPattern("(((a{1000}){1000}){1000})"),
                         good.clone().setTopicPattern("((a{2,1000}){9,})*"),
-                        good.clone().setTopicPattern("(a+)+".repeat(300)),
+                        good.clone().setTopicPattern("(a+)+".repeat(7000)),
                         good.clone().setAssignor("sticky"),
                         good.clone().setMemberUuid("me"),
                         good.clone().setSessionTimeoutMs(1),
