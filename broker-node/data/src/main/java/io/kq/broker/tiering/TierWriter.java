@@ -248,10 +248,11 @@ final class TierWriter {
 
     /** Returns whether the start moves. */
     private boolean advanceStart(long offset, TierPointer pointer, Moment now) {
-        if (offset > pointer.startOffset()) {
+        boolean moves = offset > pointer.startOffset();
+        if (moves) {
             commit.advanceStart(offset, now);
         }
-        return commit.exists();
+        return moves;
     }
 
     /** Writes go on unchecked until the store responds, so an outage gets only a short backoff. */
@@ -310,9 +311,10 @@ final class TierWriter {
             Optional<Manifest> next = purge.step(stored(pointer), pointer, topic.name(), now);
             if (next.isPresent()) {
                 replaceManifest(next.get(), pointer, now);
+                return true;
             }
         }
-        return commit.exists();
+        return false;
     }
 
     private boolean isSweepDue(TopicImage topic, TierPointer pointer, Moment now)
