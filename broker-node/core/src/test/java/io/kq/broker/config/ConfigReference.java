@@ -2,6 +2,7 @@ package io.kq.broker.config;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,6 +43,10 @@ public final class ConfigReference {
         }
     }
 
+    /** The description of a setting that is nothing but a topic config's default. */
+    private static final Pattern TOPIC_DEFAULT =
+            Pattern.compile("The default of the topic config (`\\S+`(?:, which has no effect)?)\\.");
+
     private ConfigReference() {}
 
     /** The whole page. */
@@ -77,9 +82,36 @@ public final class ConfigReference {
                 """);
         for (Section section : Section.values()) {
             page.append("\n## ").append(section.title).append("\n\n");
-            appendTable(page, keys.stream().filter(key -> Section.of(key) == section).toList());
+            appendTable(
+                    page,
+                    keys.stream()
+                            .filter(key -> Section.of(key) == section)
+                            .filter(key -> !TOPIC_DEFAULT.matcher(key.doc()).matches())
+                            .toList());
         }
+        appendTopicDefaults(page, keys);
         return page.toString();
+    }
+
+    /** Their types, defaults and ranges stand once, in the reference of the topic configs. */
+    private static void appendTopicDefaults(StringBuilder page, List<ConfigKey<?>> keys) {
+        page.append(
+                """
+
+                ## Defaults of topic configs
+
+                Each of these sets the default of a [topic config](topic-configs.md), and has that config's type, default and range.
+                The defaults of retention, segment size, batch size, durability and replication are among the settings above.
+
+                | key | topic config |
+                |---|---|
+                """);
+        for (ConfigKey<?> key : keys) {
+            Matcher doc = TOPIC_DEFAULT.matcher(key.doc());
+            if (doc.matches()) {
+                page.append("| `" + key.name() + "`" + mark(key) + " | " + doc.group(1) + " |\n");
+            }
+        }
     }
 
     private static void appendTable(StringBuilder page, List<ConfigKey<?>> keys) {
