@@ -45,7 +45,8 @@ public final class ConfigReference {
 
     /** The description of a setting that is nothing but a topic config's default. */
     private static final Pattern TOPIC_DEFAULT =
-            Pattern.compile("The default of the topic config (`\\S+`(?:, which has no effect)?)\\.");
+            Pattern.compile(
+                    "The default of the topic config (`\\S+`(?:, which has no effect)?)\\.");
 
     private ConfigReference() {}
 
