@@ -39,12 +39,12 @@ install_kubernetes_and_compose() {
 # kq needs Docker 23, and Debian 12 has 20.10. Debian 13's Docker and containerd run on Debian 12's C library; its runc does not.
 install_newer_docker() {
   local package
-  if [[ ! -d $out/trixie/root ]]; then
+  if [[ ! -d $out/trixie/files ]]; then
     private_apt "$out/trixie" trixie amd64 update
     (cd "$out/trixie" && private_apt "$PWD" trixie amd64 download docker.io docker-cli docker-buildx containerd)
-    for package in "$out"/trixie/*.deb; do dpkg-deb -x "$package" "$out/trixie/root"; done
+    for package in "$out"/trixie/*.deb; do dpkg-deb -x "$package" "$out/trixie/files"; done
   fi
-  cp -a --remove-destination "$out"/trixie/root/usr/{bin,sbin,libexec} "$root/usr"
+  cp -a --remove-destination "$out"/trixie/files/usr/{bin,sbin,libexec} "$root/usr"
 }
 
 # The guest has no default route. No engine starts by itself.
@@ -74,7 +74,8 @@ END
 
 configure_ssh() {
   [[ -f $out/key ]] || ssh-keygen -q -t ed25519 -N '' -C guest -f "$out/key"
-  install -D -m 600 "$out/key.pub" "$root/root/.ssh/authorized_keys"
+  install -D -m 600 "$out/key.pub" "$root/etc/ssh/authorized_keys"
+  echo "AuthorizedKeysFile /etc/ssh/authorized_keys" >"$root/etc/ssh/sshd_config.d/guest.conf"
   echo "guest $(cut -d ' ' -f 1,2 "$root/etc/ssh/ssh_host_ed25519_key.pub")" >"$out/known_hosts"
 }
 
