@@ -17,6 +17,8 @@ fail() {
   return 1
 }
 
+quietly() { "$@" >/dev/null 2>&1; }
+
 # step TEXT: says what the following commands do. The result table names the last step of a failed phase.
 step() {
   printf '%(%T)T %s\n' -1 "$*"
