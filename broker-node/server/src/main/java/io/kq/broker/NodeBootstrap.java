@@ -116,7 +116,7 @@ record NodeBootstrap(
                                 config.quorum().peers()),
                         file,
                         onDisk,
-                        new GrpcVoterDirectory(sockets),
+                        new GrpcVoterDirectory(sockets, config.quorum().electionTimeout()),
                         control,
                         environment.random());
         UUID incarnationId = environment.random().nextUuid();
@@ -202,10 +202,9 @@ record NodeBootstrap(
             EventLoops sockets,
             NodeIdentity node) {
         StaleEndpoints stale = StaleEndpoints.open(config.dataDirectory(), node.now().clusterId());
+        GrpcNodeProbe probe = new GrpcNodeProbe(sockets, config.quorum().electionTimeout());
         movePolicy(config, server, node.now(), environment)
-                .ifPresent(
-                        policy ->
-                                new MoveCheck(policy, new GrpcNodeProbe(sockets)).run(node, stale));
+                .ifPresent(policy -> new MoveCheck(policy, probe).run(node, stale));
         return stale;
     }
 

@@ -85,7 +85,8 @@ record NodeMetadata(
                         relay,
                         bootstrap.stale(),
                         config.quorum().peers(),
-                        new GrpcVoterDirectory(bootstrap.sockets()));
+                        new GrpcVoterDirectory(
+                                bootstrap.sockets(), config.quorum().electionTimeout()));
         Optional<HostPort> raftAddress =
                 config.listeners().metadata().port() == 0
                         ? Optional.empty()
@@ -118,7 +119,7 @@ record NodeMetadata(
                                 bootstrap.node(), bootstrap.stale(), bootstrap.announced()),
                         relay,
                         voters -> member.quorum().ifPresent(quorum -> quorum.locate(voters)),
-                        new GrpcNodeProbe(bootstrap.sockets()),
+                        new GrpcNodeProbe(bootstrap.sockets(), config.quorum().electionTimeout()),
                         loop)
                 .start();
         return new NodeMetadata(

@@ -14,12 +14,14 @@ import java.util.concurrent.CompletableFuture;
 public final class GrpcNodeProbe implements NodeProbe {
 
     /** Long enough for a busy node: one that misses it counts as gone from its address. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
 
     private final EventLoops loops;
+    private final Duration timeout;
 
-    public GrpcNodeProbe(EventLoops loops) {
+    public GrpcNodeProbe(EventLoops loops, Duration electionTimeout) {
         this.loops = loops;
+        this.timeout = GrpcVoterDirectory.timeout(TIMEOUT_MIN, electionTimeout);
     }
 
     @Override
@@ -33,7 +35,7 @@ public final class GrpcNodeProbe implements NodeProbe {
                 own ->
                         request.setClusterId(own.clusterId())
                                 .setVoter(VoterCodec.toProto(List.of(own.voter())).get(0)));
-        return GrpcVoterDirectory.ask(loops, address, request.build(), TIMEOUT)
+        return GrpcVoterDirectory.ask(loops, address, request.build(), timeout)
                 .thenApply(
                         response ->
                                 new Sighting(

@@ -12,6 +12,7 @@ import io.kq.internal.v1.FoundRequest;
 import io.kq.internal.v1.IdentifyRequest;
 import io.kq.internal.v1.IdentifyResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,18 +32,28 @@ public final class GrpcVoterDirectory implements VoterDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcVoterDirectory.class);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
 
     private final EventLoops loops;
+    private final Duration timeout;
     private final Set<HostPort> told = ConcurrentHashMap.newKeySet();
 
-    public GrpcVoterDirectory(EventLoops loops) {
+    public GrpcVoterDirectory(EventLoops loops, Duration electionTimeout) {
         this.loops = loops;
+        this.timeout = timeout(TIMEOUT_MIN, electionTimeout);
+    }
+
+    /**
+     * The time for a call on a new connection, which includes a name lookup and a TLS handshake.
+     * Voters that are configured to wait longer for their leader wait as long for this.
+     */
+    static Duration timeout(Duration min, Duration electionTimeout) {
+        return Collections.max(List.of(min, electionTimeout.multipliedBy(2)));
     }
 
     @Override
     public CompletableFuture<Self> identify(HostPort address) {
-        return ask(loops, address, TIMEOUT)
+        return ask(loops, address, timeout)
                 .whenComplete((answer, failure) -> tell(address, failure))
                 .thenApply(GrpcVoterDirectory::self);
     }
@@ -85,7 +96,7 @@ public final class GrpcVoterDirectory implements VoterDirectory {
                                         .addAllVoters(VoterCodec.toProto(voters))
                                         .setFounderId(founderId)
                                         .build(),
-                                TIMEOUT)
+                                timeout)
                         .whenComplete((answer, failure) -> channel.shutdownNow());
     }
 
