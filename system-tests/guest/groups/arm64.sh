@@ -10,19 +10,19 @@ arm=$home/arm64
 
 # Nothing is registered in binfmt_misc: bin/java is a script that starts the emulator.
 phase_java() {
-  local package link java_home=$arm/root/usr/lib/jvm/java-17-openjdk-arm64
+  local package link java_home=$arm/files/usr/lib/jvm/java-17-openjdk-arm64
   step "Install the emulator and Java"
   dpkg-query --status qemu-user-static kcat >/dev/null 2>&1 ||
     apt-get -o DPkg::Lock::Timeout=300 install -y -qq --no-install-recommends qemu-user-static kcat
   private_apt "$arm/apt" bookworm arm64 update
   private_apt "$arm/apt" bookworm arm64 install -y --download-only --no-install-recommends openjdk-17-jre-headless
-  rm -rf "$arm/root"
-  for package in "$arm"/apt/cache/archives/*.deb; do dpkg-deb -x "$package" "$arm/root"; done
+  rm -rf "$arm/files"
+  for package in "$arm"/apt/cache/archives/*.deb; do dpkg-deb -x "$package" "$arm/files"; done
   # Absolute links would lead to the host's files.
-  find "$arm/root" -type l -lname '/*' | while read -r link; do ln -sfnr "$arm/root$(readlink "$link")" "$link"; done
+  find "$arm/files" -type l -lname '/*' | while read -r link; do ln -sfnr "$arm/files$(readlink "$link")" "$link"; done
 
   install -D -m 644 "$java_home/release" "$arm/java/release"
-  printf '#!/bin/sh\nexec qemu-aarch64-static -cpu neoverse-n1 -L "%s" "%s" "$@"\n' "$arm/root" "$java_home/bin/java" |
+  printf '#!/bin/sh\nexec qemu-aarch64-static -cpu neoverse-n1 -L "%s" "%s" "$@"\n' "$arm/files" "$java_home/bin/java" |
     install -D /dev/stdin "$arm/java/bin/java"
   "$arm/java/bin/java" -XshowSettings:properties -version 2>&1 | grep -E 'os.arch = aarch64|java.version =' | tee "$state/java"
   grep -q aarch64 "$state/java"
