@@ -87,6 +87,8 @@ record RestoreReport(PrintStream out) {
         }
         Set<UUID> known = point.topics().stream().map(Topic::id).collect(Collectors.toSet());
         list("created later, so not restored", names(newest, topic -> !known.contains(topic.id())));
+        UndoneRevocations.between(point.rules(), newest.rules())
+                .forEach(change -> out.println("  undoes a later revocation: " + change));
     }
 
     /** The topics that have a tier in a point, and none in what is left of it. */
