@@ -283,7 +283,7 @@ public final class KeptTopicDecisions {
                                                 new TierFact.KeptRemoved(
                                                         kept.id(), Optional.of(id)))),
                                 id)
-                        .and(CopiedGrants.withdrawFrom(created.name(), Optional.empty(), image));
+                        .and(CopiedGrants.withdrawFrom(created, Optional.empty(), image));
         if (image.cluster().supports(Capability.RESTORED_PRODUCERS)) {
             Map<TopicIdPartition, TierPointer> pointers =
                     image.tiers().kept().pointersOf(kept.id());

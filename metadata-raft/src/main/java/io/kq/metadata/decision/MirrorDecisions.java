@@ -56,8 +56,8 @@ public record MirrorDecisions(TopicDecisions topics) {
             }
         } else if (operation instanceof MirrorOperation.CreateCopy create) {
             records.addAll(create(create, image, turn));
-        } else if (operation instanceof MirrorOperation.CopyGrant grant) {
-            records.addAll(CopiedGrants.copy(grant, image));
+        } else if (operation instanceof MirrorOperation.CopyAccess access) {
+            records.addAll(CopiedGrants.copy(access, image));
         } else if (operation instanceof MirrorOperation.Adopt adopt) {
             records.addAll(adopt(adopt, image, turn));
         } else if (operation instanceof MirrorOperation.Grow grow) {
@@ -131,7 +131,7 @@ public record MirrorDecisions(TopicDecisions topics) {
                 records.add(new MirrorChanged(copy));
                 records.addAll(
                         CopiedGrants.withdrawFrom(
-                                name, image.mirrors().link(copy.mirror()), without));
+                                created, image.mirrors().link(copy.mirror()), without));
             } else {
                 records.add(record);
             }

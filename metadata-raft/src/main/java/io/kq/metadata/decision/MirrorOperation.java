@@ -1,12 +1,11 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.image.TopicImage;
-import io.kq.protocol.acl.AclBinding;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirroredTopic;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -55,21 +54,16 @@ public sealed interface MirrorOperation extends MetadataOperation<Boolean> {
             implements MirrorOperation {}
 
     /**
-     * Creates an ALLOW ACL that the caller has validated, unless it affects a topic that the mirror
-     * has not seen.
+     * Stores an ALLOW ACL, a membership or a credential that the caller has validated, unless it
+     * applies to an application that the mirror has not seen.
      *
-     * @param seenTopics the local topics, by name, against which the mirror has checked the ACL
+     * @param seen the metadata against which the mirror has checked the entry
      */
-    record CopyGrant(AclBinding acl, Map<String, TopicImage> seenTopics)
+    record CopyAccess(String mirror, MetadataRecord entry, MetadataImage seen)
             implements MirrorOperation {
-        boolean hasSeen(TopicImage topic) {
-            TopicImage seen = seenTopics.get(topic.name());
-            return seen != null && seen.id().equals(topic.id());
-        }
-
         @Override
         public String toString() {
-            return "CopyGrant[" + acl + "]";
+            return "CopyAccess[" + mirror + ", " + entry.getClass().getSimpleName() + "]";
         }
     }
 

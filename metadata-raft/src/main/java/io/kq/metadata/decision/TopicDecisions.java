@@ -8,6 +8,7 @@ import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.placement.BrokerLoads;
+import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.PartitionsAdded;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.MetadataRecord.TopicDeleted;
@@ -50,9 +51,12 @@ public final class TopicDecisions {
     public Decision<TopicCreation> create(
             CreateTopic request, ValidatedTopics validated, MetadataImage image, Turn turn) {
         Decision<TopicCreation> decision = createAlone(request, validated, image, turn);
-        return decision.reply().created()
-                ? decision.and(CopiedGrants.withdrawFrom(request.name(), Optional.empty(), image))
-                : decision;
+        for (MetadataRecord record : decision.records()) {
+            if (record instanceof TopicCreated created) {
+                return decision.and(CopiedGrants.withdrawFrom(created, Optional.empty(), image));
+            }
+        }
+        return decision;
     }
 
     /**

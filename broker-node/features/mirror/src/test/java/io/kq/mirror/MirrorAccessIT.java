@@ -6,6 +6,7 @@ import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.KqAdmin;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -49,7 +51,9 @@ class MirrorAccessIT {
                 KqAdmin admin = Operator.connect(west)) {
             target.create("hr-payroll", Map.of());
             target.commit("hr-readers", "hr-payroll", 0);
-            target.transactional("hr-writer").close();
+            try (var producer = target.transactional("hr-writer")) {
+                producer.abortTransaction();
+            }
             source.create("orders", Map.of());
             source.commit("audit", "orders", 0);
             source.admin()
@@ -77,6 +81,28 @@ class MirrorAccessIT {
                             acl(ALLOW, "audit", TOPIC, "orders"),
                             acl(ALLOW, "audit", GROUP, "audit"),
                             acl(ALLOW, "audit", TRANSACTIONAL_ID, "audit-"));
+        }
+    }
+
+    @Test
+    void aKafkaClientIsToldWhyItsGrantWouldComeUnderACopiedPrefix() throws Exception {
+        try (KafkaCluster east = Operator.startNodes(directory.resolve("east"), 1, directory);
+                KafkaCluster west = Operator.startNodes(directory.resolve("west"), 1, directory);
+                Side source = Side.of(east);
+                Side target = Side.of(west);
+                KqAdmin admin = Operator.connect(west)) {
+            source.create("orders", Map.of());
+            source.admin().createAcls(List.of(acl(ALLOW, "shop", GROUP, "app-"))).all().get();
+            source.writeFile(directory, "old");
+            new Operator(admin, "old").create(MirrorSelection.ALL);
+            target.create("payroll", Map.of());
+
+            List<AclBinding> own =
+                    List.of(acl(ALLOW, "hr", TOPIC, "payroll"), acl(ALLOW, "hr", GROUP, "app-hr"));
+
+            assertThatThrownBy(() -> target.admin().createAcls(own).all().get())
+                    .hasCauseInstanceOf(InvalidRequestException.class)
+                    .hasMessageContainingAll("User:shop", "'app-hr'", "--accept scope:payroll");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.kq.metadata.decision.access;
 
+import io.kq.metadata.decision.CopiedGrants;
 import io.kq.metadata.decision.Decision;
 import io.kq.metadata.decision.MetadataOperation.CreateAcls;
 import io.kq.metadata.decision.MetadataOperation.DeleteAcls;
@@ -43,6 +44,7 @@ public final class AclDecisions {
                                 .<MetadataRecord>map(AclCreated::new)
                                 .toList();
         limit.check("ACLs", image.acls().size(), records.size());
+        CopiedGrants.check(records, image);
         return operation.validateOnly()
                 ? Decision.nothing(records.size())
                 : Decision.of(records, records.size());

@@ -1,6 +1,7 @@
 package io.kq.metadata.decision.access;
 
 import io.kq.metadata.decision.AlterMemberships;
+import io.kq.metadata.decision.CopiedGrants;
 import io.kq.metadata.decision.Decision;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MembershipChanged;
@@ -60,6 +61,7 @@ public final class MembershipDecisions {
         added.removeIf(present::contains);
         added.forEach(one -> records.add(new MembershipChanged(one, true)));
         limit.check("ACLs and memberships", image.acls().size(), added.size() - removed.size());
+        CopiedGrants.check(records, image);
         return operation.validateOnly()
                 ? Decision.nothing(records.size())
                 : Decision.of(records, records.size());

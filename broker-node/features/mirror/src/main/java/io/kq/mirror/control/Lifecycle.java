@@ -287,8 +287,10 @@ record Lifecycle(Job job) {
             job.put(link.next(MirrorLink.State.PAUSED));
         }
         // After the whole mirror's cutover, what it has copied is this cluster's own.
+        boolean discarded =
+                command.deleteTopics() || target.noted(MirrorNote.Kind.CUTOVER).isEmpty();
         Optional<CopiedEntries> copied =
-                command.deleteTopics() && !link.isFinished()
+                discarded && !link.isFinished()
                         ? Optional.of(CopiedEntries.beforeDeletion(target))
                         : Optional.empty();
         releaseTopics(command.deleteTopics());

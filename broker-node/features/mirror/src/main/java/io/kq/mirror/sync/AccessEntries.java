@@ -1,6 +1,5 @@
 package io.kq.mirror.sync;
 
-import io.kq.metadata.decision.AclPatterns;
 import io.kq.metadata.decision.AlterMemberships;
 import io.kq.metadata.decision.AlterScramCredentials;
 import io.kq.metadata.decision.MetadataOperation.AlterQuotas;
@@ -16,7 +15,6 @@ import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
-import io.kq.protocol.acl.ResourceType;
 import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.quota.Quota;
@@ -57,11 +55,7 @@ record AccessEntries(Target target, MirrorScope scope) {
                 one -> "The membership of user '" + one.user() + "' in group '" + one.group() + "'",
                 one -> scope.includesMembersOf(Principal.group(one.group())),
                 one -> scope.conflictOfMembers(Principal.group(one.group())),
-                (one, present) ->
-                        target.submit(
-                                present.isPresent()
-                                        ? new AlterMemberships(List.of(one), List.of(), false)
-                                        : new AlterMemberships(List.of(), List.of(one), false)),
+                this::writeMembership,
                 (one, present) -> List.of(new MembershipChanged(one, present.isPresent())));
     }
 
@@ -87,10 +81,7 @@ record AccessEntries(Target target, MirrorScope scope) {
                                 + "'",
                 login -> scope.includes(new Principal(login.user())),
                 login -> scope.conflict(new Principal(login.user())),
-                (login, value) ->
-                        target.submit(
-                                new AlterScramCredentials(
-                                        login.user(), Map.of(login.mechanism(), value), false)),
+                this::writeCredential,
                 (login, value) ->
                         List.of(
                                 new MetadataRecord.ScramCredentialChanged(
@@ -127,15 +118,34 @@ record AccessEntries(Target target, MirrorScope scope) {
                 acl.host());
     }
 
+    private void copy(MetadataRecord validated) {
+        target.submit(new MirrorOperation.CopyAccess(target.mirror(), validated, scope.seen()));
+    }
+
+    private void writeMembership(UserMembership one, Optional<Boolean> present) {
+        if (present.isPresent()) {
+            target.submit(new AlterMemberships(List.of(one), List.of(), /* validateOnly= */ true));
+            copy(new MembershipChanged(one, true));
+        } else {
+            target.submit(new AlterMemberships(List.of(), List.of(one), false));
+        }
+    }
+
+    private void writeCredential(Login login, Optional<ScramCredential> value) {
+        target.submit(
+                new AlterScramCredentials(
+                        login.user(),
+                        Map.of(login.mechanism(), value),
+                        /* validateOnly= */ value.isPresent()));
+        value.ifPresent(one -> copy(MetadataRecord.ScramCredentialChanged.of(login.user(), one)));
+    }
+
     private void writeAcl(AclBinding acl, Optional<Boolean> present) {
         if (present.isPresent()) {
-            boolean mayReachNewTopic =
-                    acl.permission() == AclPermission.ALLOW
-                            && (acl.type() == ResourceType.TOPIC
-                                    || AclPatterns.grantsAllApplications(acl));
-            target.submit(new CreateAcls(List.of(acl), /* validateOnly= */ mayReachNewTopic));
-            if (mayReachNewTopic) {
-                target.submit(new MirrorOperation.CopyGrant(acl, scope.seenTopics()));
+            boolean grants = acl.permission() == AclPermission.ALLOW;
+            target.submit(new CreateAcls(List.of(acl), /* validateOnly= */ grants));
+            if (grants) {
+                copy(new MetadataRecord.AclCreated(acl));
             }
             return;
         }

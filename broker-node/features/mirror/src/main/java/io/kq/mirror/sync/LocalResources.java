@@ -63,6 +63,13 @@ final class LocalResources {
         return existing(ResourceType.GROUP).contains(group) && owner(group) == Owner.CLUSTER;
     }
 
+    /** Unlike {@link #findOwn}, it does not count a group whose positions are unknown. */
+    boolean appliesToConsumerOfOwnTopic(AclBinding acl) {
+        return AclPatterns.matching(acl, existing(ResourceType.GROUP)).stream()
+                .filter(this::isOwnGroup)
+                .anyMatch(group -> !Collections.disjoint(ownTopics, topicsOf(group)));
+    }
+
     /** The mirror's groups that the ACL applies to. */
     Stream<String> mirroredGroups(AclBinding acl) {
         return AclPatterns.matching(acl, existing(ResourceType.GROUP)).stream()

@@ -2,7 +2,6 @@ package io.kq.mirror.sync;
 
 import io.kq.metadata.decision.AclPatterns;
 import io.kq.metadata.image.MetadataImage;
-import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.acl.AclBinding;
 import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.AclPermission;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +44,7 @@ public final class MirrorScope {
 
     private final Target target;
     private final AclRules rules;
-    private final Map<String, TopicImage> seenTopics;
+    private final MetadataImage seen;
     private final TopicOwnership topics;
     private final Names topicNames;
     private final Names groupNames;
@@ -66,7 +66,7 @@ public final class MirrorScope {
             Collection<AclBinding> sourceAcls) {
         this.target = target;
         this.rules = image.acls();
-        this.seenTopics = image.topics();
+        this.seen = image;
         this.topics = topics;
         this.topicNames = Names.topics(link.selection());
         this.groupNames = Names.groups(link.selection());
@@ -96,9 +96,9 @@ public final class MirrorScope {
         return isUnfiltered() && topics.own().isEmpty();
     }
 
-    /** The topics that its decisions hold for. */
-    Map<String, TopicImage> seenTopics() {
-        return seenTopics;
+    /** The metadata that its decisions hold for. */
+    MetadataImage seen() {
+        return seen;
     }
 
     public boolean isUnfiltered() {
@@ -195,24 +195,38 @@ public final class MirrorScope {
     /** Also protects the names that this cluster's applications may use, but have not used yet. */
     Optional<Conflict> conflict(AclBinding acl) {
         Optional<Conflict> existing = conflictWithExisting(acl);
-        if (existing.isPresent() || topics.own().isEmpty() || appliesToCopies(acl)) {
+        if (existing.isPresent() || topics.own().isEmpty()) {
             return existing;
+        }
+        if (appliesToCopies(acl)) {
+            // The mirrored groups lose nothing, because they get literal ACLs instead.
+            return isGrantOnGroups(acl)
+                    ? conflictOfOwnGrant(
+                            acl,
+                            grant ->
+                                    !grant.principal().equals(acl.principal())
+                                            && !target.has(MirrorNotes.acl(grant)))
+                    : Optional.empty();
         }
         if (acl.principal().equals(Principal.ANYBODY)) {
             return Optional.of(withApplications("every user"));
         }
-        return conflict(acl.principal())
-                .or(
-                        () ->
-                                grantOfOwnPrincipalOverlapping(acl)
-                                        .flatMap(grant -> conflict(grant.principal())));
+        return conflict(acl.principal()).or(() -> conflictOfOwnGrant(acl, grant -> true));
     }
 
-    private Optional<AclBinding> grantOfOwnPrincipalOverlapping(AclBinding acl) {
+    private static boolean isGrantOnGroups(AclBinding acl) {
+        return acl.type() == ResourceType.GROUP
+                && acl.permission() == AclPermission.ALLOW
+                && !AclPatterns.isForOneName(acl);
+    }
+
+    /** With the first overlapping grant of a user of own topics. */
+    private Optional<Conflict> conflictOfOwnGrant(AclBinding acl, Predicate<AclBinding> counts) {
         return rules.bindings().stream()
                 .filter(grant -> grant.permission() == AclPermission.ALLOW)
                 .filter(grant -> !AclPatterns.isWildcard(grant) && AclPatterns.overlap(acl, grant))
-                .filter(grant -> isOwn(grant.principal()))
+                .filter(counts)
+                .flatMap(grant -> conflict(grant.principal()).stream())
                 .findFirst();
     }
 
@@ -230,8 +244,39 @@ public final class MirrorScope {
         };
     }
 
-    /** The copied ACLs to take back from own topics: those whose deletion widens no access. */
+    /** The copied ACLs to take back from own topics and groups, if that widens no access. */
     Set<AclBinding> withdrawn() {
+        Set<AclBinding> withdrawn = withdrawnFromTopics();
+        withdrawn.addAll(withdrawnFromGroups());
+        return withdrawn;
+    }
+
+    /**
+     * The controller cannot refuse the group of a user who may choose any. A grant stays if the
+     * group's members may depend on it.
+     */
+    private List<AclBinding> withdrawnFromGroups() {
+        if (hasCutover || topics.own().isEmpty()) {
+            return List.of();
+        }
+        boolean mayOpenGroups =
+                target.local().accessSettings().allowsIfNoAcl().orElseThrow()
+                        && rules.bindings().stream()
+                                .filter(acl -> acl.type() == ResourceType.GROUP)
+                                .noneMatch(acl -> AclPatterns.isWildcard(acl) && !isCreated(acl));
+        return rules.bindings().stream()
+                .filter(acl -> !mayOpenGroups && isGrantOnGroups(acl) && isCreated(acl))
+                .filter(acl -> !acl.principal().equals(Principal.ANYBODY))
+                .filter(acl -> withMembers(Stream.of(acl)).stream().noneMatch(this::isOwn))
+                .filter(resources::appliesToConsumerOfOwnTopic)
+                .toList();
+    }
+
+    private boolean isCreated(AclBinding acl) {
+        return target.read(MirrorNotes.acl(acl)).equals(Optional.of(MirrorNotes.Origin.CREATED));
+    }
+
+    private Set<AclBinding> withdrawnFromTopics() {
         List<AclBinding> acls =
                 rules.bindings().stream().filter(acl -> acl.type() == ResourceType.TOPIC).toList();
         Set<AclBinding> withdrawn =
@@ -280,7 +325,7 @@ public final class MirrorScope {
         SortedSet<String> matched = ownTopicsMatchedBy(acl);
         return !hasCutover
                 && !matched.isEmpty()
-                && target.read(MirrorNotes.acl(acl)).equals(Optional.of(MirrorNotes.Origin.CREATED))
+                && isCreated(acl)
                 && Collections.disjoint(topics.moved(), matched);
     }
 

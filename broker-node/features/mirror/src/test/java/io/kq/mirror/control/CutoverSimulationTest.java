@@ -40,6 +40,13 @@ class CutoverSimulationTest {
                         "differs"));
     }
 
+    @Test
+    void aLaterApplicationIsAsSafeAsAnEarlierOne() {
+        simulate(
+                (seed, events) -> new LaterApplicationRun(seed, events).run(),
+                List.of("topic", "grant", "refused"));
+    }
+
     private static void simulate(BiConsumer<Long, Consumer<String>> run, List<String> expected) {
         Long first = Long.getLong("kq.seed");
         int count = Integer.getInteger("kq.seeds", first == null ? Seeds.count(SEEDS) : 1);

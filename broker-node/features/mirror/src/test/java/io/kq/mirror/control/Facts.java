@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Reads and writes a simulated cluster in the terms of the {@link ApplicationModel}. */
 record Facts(SimulatedCluster cluster) {
@@ -63,6 +64,12 @@ record Facts(SimulatedCluster cluster) {
                             new MetadataOperation.AlterTopicConfigs(
                                     name, Map.of(words[0], value), false));
         }
+    }
+
+    /** Creates ACLs in one request, which the controller may refuse. */
+    void grant(String... keys) {
+        cluster.submit(
+                new MetadataOperation.CreateAcls(Stream.of(keys).map(Facts::acl).toList(), false));
     }
 
     /** Parses {@code acl ALLOW User:bob READ GROUP:app*}. The type TOPIC is left out. */

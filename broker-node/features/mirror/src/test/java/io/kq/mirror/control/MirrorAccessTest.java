@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -225,26 +224,6 @@ class MirrorAccessTest {
                 .contains("acl ALLOW User:audit READ returns");
     }
 
-    @ParameterizedTest
-    @CsvSource({"READ GROUP", "WRITE TRANSACTIONAL_ID"})
-    void noOwnTopicIsCreatedWhileACopiedWildcardWouldCoverItsApplications(String right) {
-        String wildcard = "acl ALLOW User:audit " + right + ":*";
-        add(source, wildcard);
-        create(MirrorSelection.ALL);
-
-        assertThatThrownBy(() -> west.createTopic("payroll", Map.of()))
-                .hasMessageContainingAll("User:audit", "--accept scope:payroll");
-
-        create(MirrorSelection.ALL, "scope:canary");
-        west.createTopic("canary", Map.of());
-        mirror.run(new MirrorCommand.Pause());
-        remove(local, wildcard);
-        west.createTopic("payroll", Map.of());
-        mirror.run(new MirrorCommand.Resume(OptionalLong.empty()));
-        syncFully();
-        assertThat(localEntries()).isEmpty();
-    }
-
     @Test
     void afterAStagedCutoverOnlyTheMovedUsersKeepALaterTopic() {
         east.createTopic("payroll", Map.of());
@@ -326,17 +305,6 @@ class MirrorAccessTest {
         assertThat(health()).isEmpty();
         assertThat(localEntries())
                 .containsExactlyInAnyOrder("acl ALLOW User:hr READ payroll", copied + "orders");
-    }
-
-    @Test
-    void aCopiedClusterAclIsReportedOnceTheClusterHasATopicOfItsOwn() {
-        add(source, "acl ALLOW User:ops ALTER CLUSTER:kafka-cluster");
-        create(MirrorSelection.ALL);
-        west.createTopic("payroll", Map.of());
-
-        assertThat(health()).singleElement().asString().contains("1 difference(s) in access");
-        assertThatThrownBy(() -> mirror.promote(false))
-                .hasMessageContaining("--accept access:Topic:payroll");
     }
 
     @Test

@@ -168,7 +168,19 @@ final class SharedClusterRun {
 
     private void set(SimulatedCluster cluster, String key, String value) {
         events.accept(cluster.image().cluster().id() + ": " + key + " = " + value);
-        new Facts(cluster).write(key, value);
+        Facts facts = new Facts(cluster);
+        try {
+            if (key.startsWith("acl ") && !value.equals(ABSENT)) {
+                facts.grant(key);
+            } else {
+                facts.write(key, value);
+            }
+        } catch (RejectedException e) {
+            assertThat(cluster).as(e.getMessage()).isEqualTo(target);
+            assertThat(e).hasMessageContainingAll("has copied", "--accept scope:");
+            events.accept("rejected " + key);
+            return;
+        }
         if (cluster.equals(target)) {
             writtenOnTarget.add(key);
             writtenOnTarget.retainAll(new Facts(target).read().keySet());
