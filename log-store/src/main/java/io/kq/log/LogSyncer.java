@@ -81,6 +81,10 @@ final class LogSyncer {
         this.backlog = services.writeBehind().backlog(this::syncAndLogFailure);
     }
 
+    Path directory() {
+        return directory;
+    }
+
     /**
      * Whether the recovery point may need a producer snapshot. That can be ruled out only at offset
      * 0, or if the point is the log end and the log has no producer state.

@@ -1,5 +1,6 @@
 package io.kq.log;
 
+import io.kq.log.layout.UnconfirmedStart;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.retention.SegmentFacts;
 import java.util.List;
@@ -31,6 +32,17 @@ public interface LogTiering {
      * is truncated or restarted, so each new leader calls this.
      */
     void inheritBefore(long offset);
+
+    /**
+     * Saves a start durably, unless the log has an earlier one at the same manifest.
+     *
+     * @return the start that the log now has
+     * @throws io.kq.protocol.RejectedException STORAGE_FAULT, DISK_FULL
+     */
+    UnconfirmedStart saveUnconfirmedStart(UnconfirmedStart start);
+
+    /** Deletes what {@link #saveUnconfirmedStart} has saved, and fails in the same ways. */
+    void deleteUnconfirmedStart();
 
     /** Whether any offset that the log still has was covered by a compaction pass. Never blocks. */
     boolean hasCompactedRecords();

@@ -1,6 +1,9 @@
 package io.kq.log;
 
 import io.kq.log.io.LogFile;
+import io.kq.log.io.LogFiles;
+import io.kq.log.io.StorageFaultException;
+import io.kq.log.layout.UnconfirmedStart;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerTable;
 import io.kq.log.recovery.Damage;
@@ -15,12 +18,16 @@ import java.io.IOException;
 import java.lang.ref.SoftReference;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The {@link LogTiering} of a {@link ReplicaLog}. It derives the producer state at an offset by
  * replaying batch headers from the nearest snapshot. Thread-safe.
  */
 final class ReplicaTiering implements LogTiering {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaTiering.class);
 
     /** The most producers that a snapshot keeps, so that it fits into one message between nodes. */
     private static final int PRODUCERS_MAX = 20_000;
@@ -177,6 +184,41 @@ final class ReplicaTiering implements LogTiering {
     @Override
     public void inheritBefore(long offset) {
         producers.inheritBefore(offset);
+    }
+
+    @Override
+    public UnconfirmedStart saveUnconfirmedStart(UnconfirmedStart start) {
+        Optional<UnconfirmedStart> earlier = savedStart().filter(start::hasManifestOf);
+        if (earlier.isEmpty()) {
+            changeFiles(() -> start.write(files(), syncer.directory()));
+        }
+        return earlier.orElse(start);
+    }
+
+    private Optional<UnconfirmedStart> savedStart() {
+        try {
+            return UnconfirmedStart.read(syncer.directory());
+        } catch (IOException e) {
+            LOG.warn("Failed to read an earlier start, replacing it reason={}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void deleteUnconfirmedStart() {
+        changeFiles(() -> UnconfirmedStart.delete(files(), syncer.directory()));
+    }
+
+    private LogFiles files() {
+        return services.openFiles().files();
+    }
+
+    private void changeFiles(LogSyncer.Work change) {
+        try {
+            syncer.exclusively(change);
+        } catch (IOException e) {
+            throw services.disk().failed(StorageFaultException.of("mark", syncer.directory(), e));
+        }
     }
 
     @Override

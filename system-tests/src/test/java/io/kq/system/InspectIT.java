@@ -125,6 +125,27 @@ class InspectIT {
         Files.write(file, bytes);
     }
 
+    /** The procedure of docs/operate/restore.md. */
+    @Test
+    void theRecordsOfALogThatWasSetAsideCanBeProducedAgain() throws IOException {
+        Path log = partition(copyOf(stopped));
+        Path kept = Files.move(log, log.resolveSibling(log.getFileName() + ".kept"));
+        try (Cluster cluster = Cluster.start(directory.resolve("restored"), 1)) {
+            Shell shell = Shell.in(directory).against(cluster).embeddingCommands();
+            String create = "kq topics --create --topic again --partitions 1 --if-not-exists";
+            eventually("the topic is created", () -> shell.run(create).exitCode() == 0);
+
+            run(
+                    shell,
+                    "kq inspect " + kept + " --records -o jsonl"
+                            + " | grep '^{\"kind\":\"record\"' > records.jsonl");
+            run(shell, "kq produce --topic again --input-format jsonl < records.jsonl");
+
+            assertThat(shell.run("kq consume --topic again --from-beginning --until-end").out())
+                    .isEqualTo(shell.run("seq -f 'line %01490.0f' 0 5").out());
+        }
+    }
+
     /** Runs the commands and compares all that they print with the file. */
     private void answers(String golden, String... commands) throws IOException {
         Shell shell = Shell.in(directory);

@@ -6,6 +6,7 @@ import io.kq.runtime.text.Timestamps;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,6 +19,7 @@ import java.util.Set;
  *     from the object store
  * @param at the time of the restore point
  * @param onceFrom the id of the cluster that is to be restored, unless it has been
+ * @param setAside the topics whose diverged logs a restore may set aside
  */
 record Arguments(
         Mode mode,
@@ -26,7 +28,8 @@ record Arguments(
         Optional<Path> backup,
         Set<Flag> flags,
         OptionalLong at,
-        Optional<String> onceFrom) {
+        Optional<String> onceFrom,
+        Set<String> setAside) {
 
     static final String USAGE =
             """
@@ -42,6 +45,7 @@ record Arguments(
               --restore --from-bucket
                                      the same from remote.storage.url alone
               --allow-loss           restore although objects are missing or damaged
+              --set-aside TOPICS     restore although these topics' logs have diverged
               --verify               check that remote.storage.url can be restored
               --reclaim              give remote.storage.url back to this node's cluster
               --version              print the version
@@ -51,6 +55,7 @@ record Arguments(
     Arguments {
         overrides = List.copyOf(overrides);
         flags = Set.copyOf(flags);
+        setAside = Set.copyOf(setAside);
     }
 
     /** What is to be done. */
@@ -102,6 +107,7 @@ record Arguments(
         Set<Flag> flags = EnumSet.noneOf(Flag.class);
         OptionalLong at = OptionalLong.empty();
         Optional<String> onceFrom = Optional.empty();
+        Set<String> setAside = new HashSet<>();
         for (int i = 0; i < arguments.length; i++) {
             switch (arguments[i]) {
                 case "--config" -> config = Optional.of(Path.of(value(arguments, ++i)));
@@ -120,6 +126,8 @@ record Arguments(
                 }
                 case "--at" -> at = OptionalLong.of(time(value(arguments, ++i)));
                 case "--once-from" -> onceFrom = Optional.of(value(arguments, ++i));
+                case "--set-aside" ->
+ setAside.addAll(List.of(value(arguments, ++i).split(",", -1)));
                 case "--verify" -> mode = Mode.VERIFY;
                 case "--reclaim" -> mode = Mode.RECLAIM;
                 case "--version" -> mode = Mode.VERSION;
@@ -127,7 +135,7 @@ record Arguments(
                 default -> flags.add(flag(arguments[i]));
             }
         }
-        Arguments parsed = new Arguments(mode, config, overrides, backup, flags, at, onceFrom);
+        Arguments parsed = new Arguments(mode, config, overrides, backup, flags, at, onceFrom, setAside);
         parsed.checkCombination();
         return parsed;
     }
@@ -153,6 +161,12 @@ record Arguments(
                     "INVALID_ARGUMENT",
                     "--at is an option of verify and restore --from-bucket, without --all-records"
                             + " and --latest-offsets",
+                    "see kq server restore --help");
+        }
+        if (!setAside.isEmpty() && mode != Mode.RESTORE && mode != Mode.HELP) {
+            throw StartRefusedException.config(
+                    "INVALID_ARGUMENT",
+                    "--set-aside is an option of restore",
                     "see kq server restore --help");
         }
         if (onceFrom.isPresent()

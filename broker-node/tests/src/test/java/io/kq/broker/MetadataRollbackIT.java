@@ -3,6 +3,7 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.feature.NodeEnvironment;
@@ -10,8 +11,9 @@ import io.kq.broker.feature.StopSequence;
 import io.kq.broker.kafka.testing.KafkaCluster;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
-import io.kq.log.inspection.DirectoryReader;
+import io.kq.log.inspection.LogInspection;
 import io.kq.log.inspection.SegmentOnDisk;
+import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
 import io.kq.runtime.NodeWatch;
 import io.kq.runtime.RandomSource;
@@ -22,6 +24,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -173,7 +177,7 @@ class MetadataRollbackIT {
     @CsvSource({"true, true", "false, true", "false, false"})
     void aPartitionThatIsOlderThanItsUploadsTakesNoWritesUntilTheOperatorChooses(
             boolean tiered, boolean keepsLater) throws Exception {
-        rollBackAllVolumesBehindUploads(tiered, 2);
+        rollBackAllVolumesBehindUploads(tiered ? Storage.TIERED : Storage.BACKED_UP, 1, 2);
         cluster.startNode(0);
 
         assertThat(acceptsWrite()).isFalse();
@@ -198,56 +202,92 @@ class MetadataRollbackIT {
     /** The unchecked writes get the later uploads' offsets, and can get their leader epoch too. */
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"true, 1", "false, 3"})
-    void writesDuringAnOutageOfTheStoreAreSetAsideByTheRestore(boolean tiered, int writeCount)
-            throws Exception {
-        rollBackAllVolumesBehindUploads(tiered, 2);
+    @CsvSource({"TIERED, 1, 1", "BACKED_UP, 3, 3", "COMPACTED, 1, 5"})
+    void writesDuringAnOutageOfTheStoreAreSetAsideOnlyIfTheRestoreNamesTheirTopic(
+            Storage storage, int nodeCount, int writeCount) throws Exception {
+        rollBackAllVolumesBehindUploads(storage, nodeCount, 2);
+        List<Integer> all = IntStream.range(0, nodeCount).boxed().toList();
         Path store = directory.resolve("store");
         Path away = Files.move(store, directory.resolve("unmounted"));
-        cluster.startNode(0);
+        cluster.startNodes(all);
         for (int i = 1; i <= writeCount; i++) {
-            assertThat(append("old")).isEqualTo(i);
+            assertThat(append("old", "outage " + i)).isEqualTo(i);
+        }
+        for (int id : all) {
+            Path log = logs(id, "old").get(0);
+            eventually("replicated", () -> valuesIn(log).contains("outage " + writeCount));
+            if (storage == Storage.COMPACTED) {
+                eventually(
+                        "no batch is left at the uploads' offsets",
+                        () -> !valuesIn(log).contains("outage 2"));
+            }
         }
         Files.move(away, store);
         eventually("the store has responded", () -> findings().contains("backup_set_aside"));
         eventually("writes stop", () -> !acceptsWrite());
 
-        cluster.stopNode(0);
+        cluster.stopWithoutDraining(all);
         String file = directory.resolve("last.backup").toString();
         command(0, "server", "backup", file);
-        command(0, "server", "restore", file, "--execute", "--force");
-        cluster.startNode(0);
+        for (int id : all) {
+            String restore = "server restore " + file + " --execute --force";
+            for (String refused : List.of(restore, restore + " --set-aside another")) {
+                assertThatThrownBy(() -> command(id, refused.split(" ")))
+                        .isInstanceOfSatisfying(
+                                StartRefusedException.class,
+                                e -> assertThat(e.reason()).isEqualTo("LOGS_DIVERGED"));
+            }
+            command(id, (restore + " --set-aside old").split(" "));
+            assertThat(valuesIn(logs(id, "old").get(0))).contains("outage " + writeCount);
+        }
+        cluster.startNodes(all);
 
         assertThat(append("old")).isEqualTo(3);
-        Path kept =
-                logs(0, "old").stream()
-                        .filter(log -> log.toString().endsWith(".kept"))
-                        .findAny()
-                        .orElseThrow();
-        List<Long> offsets = new ArrayList<>();
-        for (SegmentOnDisk segment : DirectoryReader.segments(kept)) {
-            assertThat(
-                            DirectoryReader.batches(
-                                    segment, batch -> offsets.add(batch.header().baseOffset())))
-                    .isEmpty();
-        }
-        assertThat(offsets).contains(1L, (long) writeCount);
+        assertThat(consumeValues("old", 4)).endsWith("later 1", "later 2", "old");
+    }
+
+    /** The backup is as old as the snapshots above, but the disks have seen the later uploads. */
+    @Tag("slow")
+    @Test
+    void anOrdinaryRestartDuringAnOutageLeavesNothingToSetAside() throws Exception {
+        startWithStore(Storage.BACKED_UP, 1);
+        appendAndAwaitUpload("first");
+        cluster.stopNode(0);
+        String file = directory.resolve("old.backup").toString();
+        command(0, "server", "backup", file);
+        Path store = directory.resolve("store");
+        Path away = Files.move(store, directory.resolve("unmounted"));
+        cluster.startNode(0);
+        append("old", "outage");
+        Files.move(away, store);
+        appendAndAwaitUpload("later 1");
+        appendAndAwaitUpload("later 2");
+        cluster.stopNode(0);
+
+        Files.move(cluster.dataDirectory(0).resolve("raft"), directory.resolve("lost"));
+        command(0, "server", "restore", file, "--execute", "--force");
+
+        assertThat(logs(0, "old")).singleElement().asString().doesNotEndWith(".kept");
     }
 
     /** It looks like the leftover of a leader that crashed, so the partition carries on. */
     @Tag("slow")
     @Test
     void aSingleLaterUploadIsSetAsideAndReported() throws Exception {
-        rollBackAllVolumesBehindUploads(true, 1);
+        rollBackAllVolumesBehindUploads(Storage.TIERED, 1, 1);
         Path store = directory.resolve("store");
         byte[] later = Files.readAllBytes(objectsAtOffsetOne(store.resolve("topics")).get(0));
 
         cluster.startNode(0);
-        appendAndAwaitUpload();
+        appendAndAwaitUpload("new");
 
-        assertThat(objectsAtOffsetOne(store.resolve("set-aside")))
-                .singleElement()
-                .satisfies(copy -> assertThat(copy).hasBinaryContent(later));
+        List<Path> copies = objectsAtOffsetOne(store.resolve("set-aside"));
+        assertThat(copies).singleElement().satisfies(c -> assertThat(c).hasBinaryContent(later));
+        Path download = directory.resolve("download").resolve(logs(0, "old").get(0).getFileName());
+        Files.copy(
+                copies.get(0),
+                Files.createDirectories(download).resolve("00000000000000000001.log"));
+        assertThat(valuesIn(download)).containsExactly("later 1");
         try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrapServers()))) {
             eventually(
                     "reported",
@@ -266,7 +306,7 @@ class MetadataRollbackIT {
         try (var producer =
                 cluster.producer(
                         Map.of("request.timeout.ms", 1_000, "delivery.timeout.ms", 1_500))) {
-            producer.send(new ProducerRecord<>("old", new byte[1])).get();
+            producer.send(new ProducerRecord<>("old", new byte[1], new byte[1])).get();
             return true;
         } catch (ExecutionException | InterruptedException e) {
             assertThat(e).hasCauseInstanceOf(RetriableException.class);
@@ -274,42 +314,106 @@ class MetadataRollbackIT {
         }
     }
 
-    /** The volumes have one record of {@code old}, and the object store has later ones too. */
-    private void rollBackAllVolumesBehindUploads(boolean tiered, int laterCount) throws Exception {
+    /** How the topic {@code old} uses the object store. */
+    private enum Storage {
+        TIERED,
+        BACKED_UP,
+        COMPACTED;
+
+        Map<String, String> configs() {
+            return switch (this) {
+                case TIERED -> Map.of("remote.storage.enable", "true");
+                case BACKED_UP -> Map.of();
+                case COMPACTED ->
+                        Map.of(
+                                "cleanup.policy", "compact",
+                                "segment.ms", "1",
+                                "min.cleanable.dirty.ratio", "0");
+            };
+        }
+    }
+
+    private void startWithStore(Storage storage, int nodeCount) throws Exception {
         cluster =
                 KafkaCluster.start(
                         directory,
-                        1,
+                        nodeCount,
                         "remote.storage.url="
                                 + Files.createDirectories(directory.resolve("store")).toUri(),
                         "remote.backup.enable=true",
                         "remote.backup.interval=500ms",
+                        "remote.backup.compaction.wait=5s",
+                        "log.cleaner.backoff.ms=200",
                         "remote.upload.interval=100ms");
         try (Admin admin = cluster.admin()) {
-            Map<String, String> configs = Map.of("remote.storage.enable", Boolean.toString(tiered));
-            admin.createTopics(List.of(new NewTopic("old", 1, (short) 1).configs(configs)))
-                    .all()
-                    .get();
+            NewTopic topic = new NewTopic("old", 1, (short) nodeCount).configs(storage.configs());
+            admin.createTopics(List.of(topic)).all().get();
         }
-        appendAndAwaitUpload();
+    }
+
+    /** The volumes have one record of {@code old}, and the object store has later ones too. */
+    private void rollBackAllVolumesBehindUploads(Storage storage, int nodeCount, int laterCount)
+            throws Exception {
+        List<Integer> all = IntStream.range(0, nodeCount).boxed().toList();
+        startWithStore(storage, nodeCount);
+        appendAndAwaitUpload("first");
         Path position =
                 directory.resolve("store/positions").resolve(cluster.node(0).node().clusterId());
         eventually("a metadata backup", () -> Files.exists(position));
-        cluster.stopNode(0);
-        Path snapshot = copy(cluster.dataDirectory(0), directory.resolve("snapshot"));
+        cluster.awaitApplied();
+        cluster.stopWithoutDraining(all);
+        for (int id : all) {
+            copy(cluster.dataDirectory(id), directory.resolve("snapshot-" + id));
+        }
 
         String before = Files.readString(position);
-        cluster.startNode(0);
-        for (int i = 0; i < laterCount; i++) {
-            appendAndAwaitUpload();
+        cluster.startNodes(all);
+        for (int i = 1; i <= laterCount; i++) {
+            appendAndAwaitUpload("later " + i);
         }
         eventually("a later metadata backup", () -> !Files.readString(position).equals(before));
-        cluster.stopNode(0);
-        replace(cluster.dataDirectory(0), snapshot);
+        cluster.stopWithoutDraining(all);
+        for (int id : all) {
+            replace(cluster.dataDirectory(id), directory.resolve("snapshot-" + id));
+        }
     }
 
-    private void appendAndAwaitUpload() throws Exception {
-        long end = append("old") + 1;
+    /** As {@code kq inspect} reads a log's directory. */
+    private static List<String> valuesIn(Path log) {
+        List<String> values = new ArrayList<>();
+        for (SegmentOnDisk segment :
+                LogInspection.segments(LogInspection.singleLog(log).orElseThrow())) {
+            var unusedTail =
+                    LogInspection.batches(
+                            segment,
+                            batch -> {
+                                RecordReader.readAll(LogInspection.bytes(batch), 1 << 20)
+                                        .forEach(one -> values.add(new String(one.value(), UTF_8)));
+                                return true;
+                            });
+        }
+        return values;
+    }
+
+    private List<String> consumeValues(String topic, long endOffset) throws Exception {
+        List<String> values = new ArrayList<>();
+        TopicPartition partition = new TopicPartition(topic, 0);
+        try (var consumer = cluster.consumer(Map.of())) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            eventually(
+                    "the end is reached",
+                    () -> {
+                        consumer.poll(Duration.ofMillis(100))
+                                .forEach(one -> values.add(new String(one.value(), UTF_8)));
+                        return consumer.position(partition) >= endOffset;
+                    });
+        }
+        return values;
+    }
+
+    private void appendAndAwaitUpload(String value) throws Exception {
+        long end = append("old", value) + 1;
         try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrapServers()))) {
             eventually(
                     "the upload",
@@ -348,8 +452,16 @@ class MetadataRollbackIT {
     }
 
     private long append(String topic) throws Exception {
+        return append(topic, topic);
+    }
+
+    /** The writes of an outage share a key, and all others have their own. */
+    private long append(String topic, String value) throws Exception {
+        byte[] key = (value.startsWith("outage") ? "outage" : value).getBytes(UTF_8);
         try (KafkaProducer<byte[], byte[]> producer = cluster.producer(Map.of())) {
-            return producer.send(new ProducerRecord<>(topic, topic.getBytes(UTF_8))).get().offset();
+            return producer.send(new ProducerRecord<>(topic, key, value.getBytes(UTF_8)))
+                    .get()
+                    .offset();
         }
     }
 

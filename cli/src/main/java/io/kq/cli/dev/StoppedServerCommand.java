@@ -103,6 +103,12 @@ public final class StoppedServerCommand {
         boolean allowLoss;
 
         @Option(
+                names = "--set-aside",
+                paramLabel = "TOPICS",
+                description = "Prefer the store's records to these topics' diverged logs.")
+        @Nullable String setAside;
+
+        @Option(
                 names = "--read-only",
                 description = "Rehearse on one spare node, changing nothing in the store.")
         boolean readOnly;

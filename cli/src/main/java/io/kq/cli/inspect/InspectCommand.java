@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             "  kq inspect kq-data/node-0",
             "  kq inspect kq-data/node-0 --topic first_topic --partition 0",
             "  kq inspect kq-data/node-0 --topic first_topic --records",
+            "  kq inspect kq-data/node-0/partitions/ID-0.kept --records",
             "  kq inspect kq-data/node-0 --verify        (exit 10: something is damaged)",
             "",
             "Only corrupt records count as damage. Problems in what a node can rebuild from",
@@ -43,7 +44,7 @@ public final class InspectCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "DATA_DIRECTORY",
             arity = "0..1",
-            description = "One of the node's data.dirs.")
+            description = "One of the node's data.dirs, or one log's directory.")
     private @Nullable String directory;
 
     @ArgGroup(validate = false, heading = "%nOptions:%n", order = 1)
@@ -88,10 +89,6 @@ public final class InspectCommand implements Callable<Integer> {
         if (directory == null) {
             throw CommandFailure.usage("a data directory is required (one of the node's data.dirs)")
                     .next("kq inspect --help");
-        }
-        if (options.topic == null
-                && (options.segment != null || options.records || options.index)) {
-            throw CommandFailure.usage("--segment, --records and --index require --topic");
         }
         if (options.verify && (options.records || options.index || options.segment != null)) {
             throw CommandFailure.usage(

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what was asked for, and hands it to the one that prints it. */
@@ -21,18 +22,26 @@ final class InspectRun {
 
     /** Returns the exit code. */
     static int run(Session session, Path directory, InspectCommand.Options options) {
-        List<PartitionOnDisk> partitions = partitions(directory, options);
+        Optional<PartitionOnDisk> single = LogInspection.singleLog(directory);
+        boolean files = options.topic != null || single.isPresent();
+        if (!files && (options.segment != null || options.records || options.index)) {
+            throw CommandFailure.usage("--segment, --records and --index require --topic");
+        }
+        if (single.isPresent() && (options.verify || options.index)) {
+            throw CommandFailure.usage("--verify and --index require a node's data directory");
+        }
+        List<PartitionOnDisk> partitions = partitions(directory, single, options);
         if (options.verify) {
             return Verification.run(session, directory, partitions);
         }
         InspectPrinter printer =
                 session.format().isJson()
                         ? new JsonInspection(
-                                session, options.topic != null, options.records, options.index)
+                                session, files, options.records, options.index)
                         : new TextInspection(
-                                session, options.topic != null, options.records, options.index);
+                                session, files, options.records, options.index);
         printer.begin(partitions);
-        if (options.topic != null) {
+        if (files) {
             for (PartitionOnDisk partition : partitions) {
                 printer.partition(partition, segments(partition, options.segment));
             }
@@ -42,7 +51,7 @@ final class InspectRun {
     }
 
     private static List<PartitionOnDisk> partitions(
-            Path directory, InspectCommand.Options options) {
+            Path directory, Optional<PartitionOnDisk> single, InspectCommand.Options options) {
         if (!Files.isDirectory(directory)) {
             throw CommandFailure.local(
                             "NO_SUCH_DIRECTORY", "'" + directory + "' is not a directory", null)
@@ -50,7 +59,7 @@ final class InspectRun {
                     .next("give the data directory of a node, such as kq-data/node-0");
         }
         List<PartitionOnDisk> all =
-                LogInspection.partitions(directory).stream()
+                single.map(List::of).orElseGet(() -> LogInspection.partitions(directory)).stream()
                         .sorted(
                                 Comparator.comparing(PartitionOnDisk::topicName)
                                         .thenComparing(p -> p.partition().topicId())

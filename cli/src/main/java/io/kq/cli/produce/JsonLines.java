@@ -126,7 +126,7 @@ final class JsonLines implements RecordFormat {
                     json.skipValue();
                 }
             }
-            case "topic", "offset", "timestamptype", "deliverycount" -> json.skipValue();
+            case "kind", "topic", "offset", "timestamptype", "deliverycount" -> json.skipValue();
             default -> throw new UnreadableLineException("unknown record field \"" + name + "\"");
         }
     }

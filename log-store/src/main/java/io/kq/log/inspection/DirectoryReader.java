@@ -59,6 +59,13 @@ public final class DirectoryReader {
         return found;
     }
 
+    /** One log by itself. No checkpoint lists it, so its start and recovery point are unknown. */
+    static PartitionOnDisk partition(TopicIdPartition partition, Path directory) {
+        Optional<PartitionProperties> properties = properties(directory);
+        String topic = properties.map(PartitionProperties::topicName).orElse("");
+        return new PartitionOnDisk(partition, topic, directory, -1, 0, 0);
+    }
+
     /** Empty also if the disk does not give it: what else is there can still be looked at. */
     static Optional<Checkpoint> checkpoint(Path file) {
         try {

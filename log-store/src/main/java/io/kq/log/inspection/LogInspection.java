@@ -39,6 +39,14 @@ public final class LogInspection {
         return looking(layout.partitions(), () -> DirectoryReader.partitions(layout));
     }
 
+    /** The log in a directory that is named after a partition, such as one that was set aside. */
+    public static Optional<PartitionOnDisk> singleLog(Path directory) {
+        return StoreLayout.parseWithSuffix(
+                        StoreLayout.nameOf(directory.toAbsolutePath().normalize()))
+                .filter(partition -> Files.isDirectory(directory))
+                .map(partition -> DirectoryReader.partition(partition, directory));
+    }
+
     /** A partition's segments, oldest first, after any that are displaced. */
     public static List<SegmentOnDisk> segments(PartitionOnDisk partition) {
         return looking(

@@ -61,6 +61,12 @@ public record StoreLayout(Path root) {
         }
     }
 
+    /** The same for a name that may have a suffix, as a log that was set aside has. */
+    public static Optional<TopicIdPartition> parseWithSuffix(String name) {
+        int dot = name.indexOf('.');
+        return parse(dot < 0 ? name : name.substring(0, dot));
+    }
+
     /** Partitions that have a directory, sorted by name. */
     public List<TopicIdPartition> listPartitions() throws IOException {
         return entries(partitions()).stream()

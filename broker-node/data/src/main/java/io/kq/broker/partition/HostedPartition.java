@@ -81,6 +81,9 @@ final class HostedPartition {
     /** Before this replica leads, makes its log agree with the records in the object store. */
     private final TierAlignment tierAlignment;
 
+    /** Marks the records that the log receives before the object store has been checked. */
+    private final StartConfirmation startConfirmation;
+
     private volatile int leaderEpoch = -1;
 
     /** Null while this node does not follow. */
@@ -130,7 +133,14 @@ final class HostedPartition {
         this.preparation = new LeaderPreparation(name, context.timers(), context.proposals());
         this.tier = tier;
         this.failureReport = new FailureReport(name, context.leaders(), context.timers());
-        this.tierAlignment = new TierAlignment(name, tier, context.timers(), this::onLogRestarted);
+        this.startConfirmation = new StartConfirmation(name, tier);
+        this.tierAlignment =
+                new TierAlignment(
+                        name,
+                        tier,
+                        context.timers(),
+                        this::onLogRestarted,
+                        startConfirmation::confirm);
         this.unavailable = notReady("is opening its log of ");
     }
 
@@ -161,6 +171,10 @@ final class HostedPartition {
 
     PartitionTier tier() {
         return tier;
+    }
+
+    StartConfirmation startConfirmation() {
+        return startConfirmation;
     }
 
     /** Whether its log is being truncated or replaced. Any thread. */
@@ -368,7 +382,7 @@ final class HostedPartition {
         boolean again = true;
         while (again) {
             PartitionLog opened = log().orElse(null);
-            if (opened == null) {
+            if (opened == null || !startConfirmation.tryRecord(opened, io)) {
                 return;
             }
             LogEnds ends = PartitionFollower.endsOf(opened);

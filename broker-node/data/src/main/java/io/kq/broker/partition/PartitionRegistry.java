@@ -195,6 +195,10 @@ public final class PartitionRegistry implements AutoCloseable {
 
     private void tick(TopicIdPartition id, HostedPartition replica) {
         replica.tick();
+        StartConfirmation start = replica.startConfirmation();
+        if (start.isOpen()) {
+            replica.log().ifPresent(log -> start.tick(log, ioOf(id, replica)));
+        }
         if (!replica.hasFailed()) {
             replica.checkDamage();
         }
@@ -467,12 +471,20 @@ public final class PartitionRegistry implements AutoCloseable {
         Executor thread = logsAtStartup.contains(id) ? fileThreads : fileThreads.forNewLogs();
         CompletableFuture<PartitionLog> opening =
                 replica.pendingIo()
-                        .thenApplyAsync(done -> store.open(id, topic.name(), config), thread);
+                        .thenApplyAsync(done -> openLog(id, replica, topic, config), thread);
         replica.setPendingIo(opening.exceptionally(failure -> null));
         CompletableFuture<?> unused =
                 opening.whenComplete(
                         (log, failure) ->
                                 loop.submit(() -> onOpened(id, replica, log, config, failure)));
+    }
+
+    /** Blocks. A log that replaces another inherits its unconfirmed start. */
+    private PartitionLog openLog(
+            TopicIdPartition id, HostedPartition replica, TopicImage topic, LogConfig config) {
+        PartitionLog log = store.open(id, topic.name(), config);
+        replica.startConfirmation().saveIn(log);
+        return log;
     }
 
     private void onOpened(
@@ -546,15 +558,15 @@ public final class PartitionRegistry implements AutoCloseable {
                 fileThreads,
                 () -> hosted.get(id) == replica,
                 () -> reapply(id, replica),
-                () -> recreate(id));
+                () -> recreate(id, replica));
     }
 
-    private PartitionLog recreate(TopicIdPartition id) {
+    private PartitionLog recreate(TopicIdPartition id, HostedPartition replica) {
         TopicImage topic =
                 applied.topic(id.topicId())
                         .orElseThrow(() -> Routing.topicGone(applied, id.topicId()));
         store.delete(id);
-        return store.open(id, topic.name(), defaults.logConfig(topic, applied));
+        return openLog(id, replica, topic, defaults.logConfig(topic, applied));
     }
 
     /** Ends the role and deletes the log. */

@@ -49,6 +49,10 @@ final class TierAlignment {
     private final PartitionTier tier;
     private final EventLoop loop;
     private final Consumer<PartitionLog> onRestarted;
+
+    /** Runs when the object store has responded, and has nothing that the metadata lacks. */
+    private final Runnable onStoreConfirmed;
+
     private final MissedTombstones missedTombstones = new MissedTombstones();
 
     /** The partition's newest leader epoch. */
@@ -82,12 +86,14 @@ final class TierAlignment {
             TopicPartition name,
             PartitionTier tier,
             EventLoop loop,
-            Consumer<PartitionLog> onRestarted) {
+            Consumer<PartitionLog> onRestarted,
+            Runnable onStoreConfirmed) {
         this.name = name;
         this.tier = tier;
         this.writeBlock = new WriteBlock(tier);
         this.loop = loop;
         this.onRestarted = onRestarted;
+        this.onStoreConfirmed = onStoreConfirmed;
     }
 
     void setLeaderEpoch(int epoch) {
@@ -138,13 +144,13 @@ final class TierAlignment {
                 tier.links()
                         .requireNotAhead(tier.id(), pointer)
                         .whenComplete(
-                                (answered, failure) ->
+                                (confirmed, failure) ->
                                         loop.submit(
                                                 () -> {
                                                     if (isElected(epoch)) {
                                                         onStoreChecked(
                                                                 pointer,
-                                                                Boolean.TRUE.equals(answered),
+                                                                Boolean.TRUE.equals(confirmed),
                                                                 failure);
                                                         files.run(
                                                                 () ->
@@ -156,14 +162,21 @@ final class TierAlignment {
     }
 
     private void onStoreChecked(
-            TierPointer pointer, boolean answered, @Nullable Throwable failure) {
-        if (failure != null || answered) {
+            TierPointer pointer, boolean confirmed, @Nullable Throwable failure) {
+        if (failure != null || confirmed) {
             writeBlock.update(
                     pointer.generation(),
                     Optional.ofNullable(failure)
                             .map(cause -> String.valueOf(Causes.rejection(cause).getMessage())));
         }
+        markChecked(confirmed);
+    }
+
+    private void markChecked(boolean confirmed) {
         storeChecked = true;
+        if (confirmed) {
+            onStoreConfirmed.run();
+        }
     }
 
     WriteBlock writeBlock() {
@@ -187,7 +200,7 @@ final class TierAlignment {
         var unused =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer.get())
-                        .thenRun(() -> loop.submit(() -> storeChecked = true));
+                        .thenAccept(confirmed -> loop.submit(() -> markChecked(confirmed)));
     }
 
     /**

@@ -19,7 +19,8 @@ public interface TierLinks {
 
     /**
      * Fails with FAILED_PRECONDITION if the store has later uploads than this pointer. Completes
-     * with true if it has none, and with false if it does not respond.
+     * with true if it has none, and with false if it does not respond, or has what may be the
+     * leftover of one uncommitted upload.
      */
     CompletableFuture<Boolean> requireNotAhead(TopicIdPartition partition, TierPointer tier);
 

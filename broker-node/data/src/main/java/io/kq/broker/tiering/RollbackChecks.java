@@ -8,7 +8,6 @@ import io.kq.protocol.tier.TierPointer;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -106,24 +105,32 @@ final class RollbackChecks {
             return;
         }
         try {
-            Optional<RejectedException> ahead = findLaterUploads(check);
-            progressNanos = clock.nanoTime();
-            pending.remove(check);
-            ahead.ifPresentOrElse(
-                    check.result()::completeExceptionally, () -> check.result().complete(true));
+            boolean confirmed = compare(check);
+            finish(check).complete(confirmed);
+        } catch (RejectedException ahead) {
+            finish(check).completeExceptionally(ahead);
         } catch (ObjectStoreException e) {
             LOG.debug("Failed to list the manifests partition={}", check.partition(), e);
             check.running().set(false);
         }
     }
 
-    private Optional<RejectedException> findLaterUploads(Check check) throws ObjectStoreException {
+    private CompletableFuture<Boolean> finish(Check check) {
+        progressNanos = clock.nanoTime();
+        pending.remove(check);
+        return check.result();
+    }
+
+    /** Returns false if the store has a leftover, and throws if it has more. */
+    private boolean compare(Check check) throws ObjectStoreException {
         TierKeys keys = TierKeys.of(check.partition(), check.pointer());
         try {
-            new StoredTier(services.store(), keys).requireNotAhead(check.pointer());
-            return Optional.empty();
+            return !new StoredTier(services.store(), keys).requireNotAhead(check.pointer());
         } catch (RejectedException ahead) {
-            return isTakenOver() ? Optional.empty() : Optional.of(ahead);
+            if (isTakenOver()) {
+                return true;
+            }
+            throw ahead;
         }
     }
 

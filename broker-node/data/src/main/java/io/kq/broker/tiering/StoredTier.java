@@ -315,7 +315,8 @@ public final class StoredTier implements Pages<ObjectStoreException> {
      * Refuses to work on a tier that has had later commits than the metadata shows, as after a
      * restore from an older backup. Its newer objects would be taken for orphans.
      *
-     * @return whether the next sequence has a manifest, which may never have been committed
+     * @return whether the next sequence has a manifest or new records, which may never have been
+     *     committed
      */
     @CanIgnoreReturnValue
     boolean requireNotAhead(TierPointer pointer) throws ObjectStoreException {
@@ -335,6 +336,14 @@ public final class StoredTier implements Pages<ObjectStoreException> {
             }
             hasNext |= sequence > pointer.sequence();
         }
-        return hasNext;
+        return hasNext || hasObjectAfter(pointer);
+    }
+
+    private boolean hasObjectAfter(TierPointer pointer) throws ObjectStoreException {
+        String end = keys.logPrefix(pointer.endOffset());
+        return store.list(keys.logPrefix(), end, ObjectStore.PAGE_MAX).stream()
+                .map(StoredObject::name)
+                .filter(TierKeys::hasRecords)
+                .anyMatch(name -> TierKeys.sequenceOf(name).orElse(0) == pointer.sequence() + 1);
     }
 }

@@ -400,7 +400,8 @@ final class TierWriter {
         }
         // After a rollback, a restore would take it for the offsets that this leader writes.
         if (hasLeftover) {
-            new LaterUploads(services.store(), stored.keys(), pointer).preserveMissingFrom(log);
+            new LaterUploads(services.store(), stored.keys(), pointer.sequence())
+                    .preserveMissingFrom(log, pointer.endOffset());
             sweep.supersede(pointer.sequence() + 1);
         }
         // An empty tier's manifest is replaced unread: it may be the lost one whose records

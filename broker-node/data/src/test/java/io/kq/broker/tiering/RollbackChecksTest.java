@@ -63,6 +63,16 @@ class RollbackChecksTest {
                 .withMessageContaining(name);
     }
 
+    /** A restore would continue from it, so the writes that follow must stay marked. */
+    @Test
+    void anObjectWithoutAManifestLeavesTheStartUnconfirmed() throws IOException {
+        String name = new TierKeys.Attempt(1, 0, 1).objectName(0);
+        String key = TierKeys.of(PARTITION, POINTER).logPrefix() + name;
+        store.put(key, ObjectContent.of(new byte[1]));
+
+        assertThat(checks.begin(PARTITION, POINTER)).isCompletedWithValue(false);
+    }
+
     @Test
     void aStoreThatRespondsOnlyNowAndThenDelaysAnElectionByFifteenSeconds() {
         setDown(true);

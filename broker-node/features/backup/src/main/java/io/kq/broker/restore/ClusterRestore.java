@@ -9,7 +9,6 @@ import io.kq.broker.config.HostPort.Peer;
 import io.kq.broker.config.StartRefusedException;
 import io.kq.broker.schema.PendingRestore;
 import io.kq.log.layout.StoreLayout;
-import io.kq.log.remote.ObjectStore;
 import io.kq.metadata.record.Capability;
 import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.TopicIdPartition;
@@ -121,9 +120,9 @@ public final class ClusterRestore {
     }
 
     /** Also sets aside the logs whose records the store's later uploads would replace. */
-    ClusterRestore comparedWith(ObjectStore store) throws IOException {
+    ClusterRestore settingAside(DivergedLogs diverged) {
         List<LeftAside> all = new ArrayList<>(leftAside);
-        all.addAll(DivergedLogs.find(node, backup, store));
+        all.addAll(diverged.logs());
         return new ClusterRestore(argument, backup, node, all, lostCount);
     }
 

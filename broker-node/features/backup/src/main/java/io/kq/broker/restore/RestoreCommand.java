@@ -48,11 +48,19 @@ public final class RestoreCommand {
      *
      * @param file empty: the backup is in the store, and the records on the disks are lost
      * @param at the restore point is the newest that is not after this time
+     * @param setAside the topics whose diverged logs may be set aside
      */
-    public record Options(Optional<Path> file, Set<Flag> flags, OptionalLong at) {
+    public record Options(
+            Optional<Path> file, Set<Flag> flags, OptionalLong at, Set<String> setAside) {
 
         public Options {
             flags = Set.copyOf(flags);
+            setAside = Set.copyOf(setAside);
+        }
+
+        /** Without topics to set aside. */
+        public Options(Optional<Path> file, Set<Flag> flags, OptionalLong at) {
+            this(file, flags, at, Set.of());
         }
 
         /** Without a time. */
@@ -118,10 +126,13 @@ public final class RestoreCommand {
                 choice.isPresent()
                         ? planFromBucket(choice.get().found(), options)
                         : ClusterRestore.plan(options.file().get(), node);
-        if (configured.isPresent() && !isPoint() && !options.has(Flag.READ_ONLY)) {
-            restore = restore.comparedWith(store());
-        }
+        DivergedLogs diverged =
+                configured.isPresent() && !isPoint() && !options.has(Flag.READ_ONLY)
+                        ? DivergedLogs.find(node, restore.backup(), store())
+                        : DivergedLogs.NONE;
+        restore = restore.settingAside(diverged);
         restore.describe(outside.out());
+        diverged.requireNamed(options.setAside());
         ClusterBackup restored = restore.backup();
         if (node.isFounder()) {
             if (choice.isPresent() && Coverage.backsUp(restored)) {
