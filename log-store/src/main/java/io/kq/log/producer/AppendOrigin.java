@@ -5,7 +5,7 @@ public sealed interface AppendOrigin {
     /** A producer, whose batch may continue a transaction but not open one. */
     AppendOrigin PRODUCER = new Producer(false);
 
-    /** The same with an id that another cluster has issued, which other producers may have too. */
+    /** The same with an id that another cluster may have issued, so that producers can share it. */
     AppendOrigin FOREIGN_PRODUCER = new Producer(true);
 
     /** An operator, with the abort marker for a hanging transaction (KIP-664). */

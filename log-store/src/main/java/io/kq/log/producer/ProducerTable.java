@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain AppendOrigin.Continuing continuing} from another log.
  *
  * <p>A batch is a duplicate only of one with the same records: a producer that comes from another
- * cluster can have the id of one that runs here. If its id is known to be {@linkplain
- * AppendOrigin#FOREIGN_PRODUCER foreign}, the timestamps must match too.
+ * cluster can have the id of one that runs here. If its id may be {@linkplain
+ * AppendOrigin#FOREIGN_PRODUCER foreign}, the timestamps must match too. For other ids they need
+ * not, because KafkaJS and Sarama stamp each attempt with the current time.
  *
  * <p>A restored topic starts with <em>inherited</em> batches, after which a client may continue its
  * sequence, skip ahead or start at 0. Until its first batch here, such a producer counts as
@@ -231,7 +232,8 @@ public final class ProducerTable {
         }
         for (SequencedBatch batch : known.lastBatches()) {
             if (batch.baseOffset() >= inheritedEndOffset && batch.hasSequencesOf(header)) {
-                if (foreign && !batch.hasFingerprintOf(header)) {
+                // A foreign batch is never transactional, and fingerprints omit that flag.
+                if (foreign && (hasTransacted(header.producerId(), known) || !batch.hasFingerprintOf(header))) {
                     throw outOfOrder(
                             header, expected + " or the same records and timestamps as before");
                 }
@@ -243,6 +245,10 @@ public final class ProducerTable {
             }
         }
         throw outOfOrder(header, String.valueOf(expected));
+    }
+
+    private boolean hasTransacted(long producerId, ProducerState known) {
+        return known.lastMarker() != null || isOpen(producerId);
     }
 
     /** Whether the batch repeats one that the log has. */

@@ -68,6 +68,18 @@ class DuplicatesTest {
         assertThat(table.judge(batch(0, 100, "beat").header(), foreign)).isPresent();
     }
 
+    /** The fingerprint leaves the attributes out, and the transaction may yet be aborted. */
+    @Test
+    void aBatchUnderAForeignIdIsNoRetryOfATransactionalOne() {
+        table.appended(batch(TRANSACTIONAL, 0, 100, "beat").header(), 0);
+        RecordBatchHeader plain = batch(0, 100, "beat").header();
+
+        assertThatThrownBy(() -> table.judge(plain, AppendOrigin.FOREIGN_PRODUCER))
+                .isInstanceOfSatisfying(
+                        RejectedException.class,
+                        e -> assertThat(e.code()).isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE));
+    }
+
     @Test
     void aRetryMatchesABatchWithTheLeadersTimestamp() {
         table.appended(StampedBatch.byLeaderAt(batch(0, 100, "mine"), 0, 3, 777).header(), 0);

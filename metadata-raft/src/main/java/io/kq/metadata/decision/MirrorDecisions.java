@@ -47,7 +47,7 @@ public record MirrorDecisions(TopicDecisions topics) {
         if (operation instanceof MirrorOperation.PutLink put) {
             checkLink(put.link(), image);
             records.add(new MirrorChanged(put.link()));
-            if (ProducerIdRange.lowest(image) == 0) {
+            if (ProducerIdRange.countsFromZero(image)) {
                 // This cluster still allocates low producer ids, which the source's producers may
                 // have too. Move to the cluster's own id range now, because those producers may
                 // arrive before the brokers have used up their current blocks.

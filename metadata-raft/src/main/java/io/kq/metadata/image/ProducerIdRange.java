@@ -1,7 +1,7 @@
 package io.kq.metadata.image;
 
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
-import io.kq.metadata.record.ChangedDefault;
+import io.kq.metadata.record.Capability;
 
 /**
  * Chooses the range from which a cluster allocates producer ids. Pure.
@@ -62,8 +62,10 @@ public final class ProducerIdRange {
     }
 
     /**
-     * Whether this cluster has never issued the id. False in doubt: an upgraded cluster does not
-     * record which low ids it has issued. An image that lags can be wrong about the newest block.
+     * Whether another cluster may have issued the id. That is so for all low ids, although an
+     * upgraded cluster has issued some of them itself. They are exempt until the upgrade is
+     * finalized, so that its restarts fail no retry of a client that restamps its records. An image
+     * that lags can be wrong about the newest block.
      */
     public static boolean isForeign(long producerId, MetadataImage image) {
         if (producerId >= image.nextProducerId()) {
@@ -74,7 +76,7 @@ public final class ProducerIdRange {
             return producerId < restored;
         }
         return producerId < START_MIN
-                ? image.cluster().hasDefault(ChangedDefault.OWN_PRODUCER_IDS)
+                ? image.cluster().supports(Capability.OWN_PRODUCER_IDS)
                 : producerId < randomStart(image.cluster());
     }
 
@@ -83,7 +85,15 @@ public final class ProducerIdRange {
      * earlier release allocated.
      */
     public static long lowest(MetadataImage image) {
-        return image.nextProducerId() < FLOOR ? 0 : FLOOR;
+        if (image.cluster().supports(Capability.OWN_PRODUCER_IDS)) {
+            return START_MIN;
+        }
+        return countsFromZero(image) ? 0 : FLOOR;
+    }
+
+    /** Whether the cluster has yet to allocate a block from its own range. */
+    public static boolean countsFromZero(MetadataImage image) {
+        return image.nextProducerId() < FLOOR;
     }
 
     /** The first id of a cluster that is restored now. It is above all ids of the lost cluster. */

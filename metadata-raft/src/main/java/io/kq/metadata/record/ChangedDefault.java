@@ -35,10 +35,6 @@ public enum ChangedDefault {
                     + " topic's active segment is left uncompacted, as in Kafka."),
     /** The default of {@code group.share.retention.strict.enable}. */
     STRICT_JOB_HOLDS(FeatureLevel.METADATA_0_6, ""),
-    OWN_PRODUCER_IDS(
-            FeatureLevel.METADATA_0_6,
-            "A retry under a producer id that Kafka has issued must have the original's"
-                    + " timestamps."),
     UNSUBSCRIBED_OFFSETS_EXPIRE(
             FeatureLevel.METADATA_0_6,
             "`offsets.retention` expires the offsets of topics that a running group has left.");

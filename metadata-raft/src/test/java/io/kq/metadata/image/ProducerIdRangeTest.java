@@ -2,8 +2,10 @@ package io.kq.metadata.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -66,6 +68,26 @@ class ProducerIdRangeTest {
         assertThat(ProducerIdRange.isForeign(first + 1_000, upgraded)).isTrue();
         assertThat(ProducerIdRange.isForeign(first, restored)).isTrue();
         assertThat(ProducerIdRange.isForeign(CREATED * 1_000, restored)).isFalse();
+    }
+
+    /** Its own older producers have the same ids as those that move here from Kafka. */
+    @Test
+    void aFinalizedUpgradeMakesAllLowIdsForeignAndIssuesNoMore() {
+        long first = ProducerIdRange.next(cluster("c", 1_000), CREATED);
+        MetadataImage finalized = finalized(first + 1_000);
+
+        assertThat(ProducerIdRange.isForeign(7, finalized)).isTrue();
+        assertThat(ProducerIdRange.isForeign(first, finalized)).isFalse();
+        assertThat(ProducerIdRange.lowest(finalized(1_000))).isBetween(1L << 46, first);
+    }
+
+    private static MetadataImage finalized(long nextProducerId) {
+        List<MetadataRecord> records =
+                List.of(
+                        new ClusterCreated("c", CREATED, 1, 0),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_6),
+                        new ProducerIdsAllocated(nextProducerId, 0, 0));
+        return ImageRecords.restore(records, 1, 1);
     }
 
     @Test
