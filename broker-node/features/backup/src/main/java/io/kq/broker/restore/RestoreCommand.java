@@ -403,9 +403,15 @@ public final class RestoreCommand {
 
     private void refuseDamage(BucketSurvey survey, Options options) throws ObjectStoreException {
         report.damage(survey);
-        new StoredPurges(store())
-                .damage()
-                .ifPresent(what -> outside.err().println("warning: " + what + ". [PURGE_DAMAGED]"));
+        Optional<String> purges = new StoredPurges(store()).damage();
+        if (purges.isPresent() && !options.has(Flag.ALLOW_LOSS)) {
+            throw StartRefusedException.failed(
+                    "PURGE_DAMAGED",
+                    purges.get(),
+                    "put an intact version back; or add --allow-loss, and then delete and purge"
+                            + " those records again");
+        }
+        purges.ifPresent(what -> outside.err().println("warning: " + what + ". [PURGE_DAMAGED]"));
         if (!survey.damage().isEmpty() && !options.has(Flag.ALLOW_LOSS)) {
             throw CommandErrors.damaged(store(), survey);
         }

@@ -91,11 +91,12 @@ class PurgedRestoreTest {
     }
 
     @Test
-    void aRestoreWarnsOfADamagedPurge() {
+    void aDamagedPurgeStopsARestoreUntilTheOperatorAllowsIt() {
         String key = purge(KEYS, 25);
         lost.store.overwrite(key, new byte[1]);
 
-        lost.run(0, new RestoreCommand.Options(Optional.empty(), Set.of()));
+        lost.assertRefused(0, LostCluster.EXECUTE, "PURGE_DAMAGED", key);
+        lost.run(0, LostCluster.ALLOW_LOSS);
 
         assertThat(lost.output.toString(UTF_8)).contains(key, "PURGE_DAMAGED");
     }
