@@ -137,7 +137,9 @@ class InspectIT {
 
             run(
                     shell,
-                    "kq inspect " + kept + " --records -o jsonl"
+                    "kq inspect "
+                            + kept
+                            + " --records -o jsonl"
                             + " | grep '^{\"kind\":\"record\"' > records.jsonl");
             run(shell, "kq produce --topic again --input-format jsonl < records.jsonl");
 

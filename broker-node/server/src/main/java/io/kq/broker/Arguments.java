@@ -127,7 +127,7 @@ record Arguments(
                 case "--at" -> at = OptionalLong.of(time(value(arguments, ++i)));
                 case "--once-from" -> onceFrom = Optional.of(value(arguments, ++i));
                 case "--set-aside" ->
- setAside.addAll(List.of(value(arguments, ++i).split(",", -1)));
+                        setAside.addAll(List.of(value(arguments, ++i).split(",", -1)));
                 case "--verify" -> mode = Mode.VERIFY;
                 case "--reclaim" -> mode = Mode.RECLAIM;
                 case "--version" -> mode = Mode.VERSION;
@@ -135,7 +135,8 @@ record Arguments(
                 default -> flags.add(flag(arguments[i]));
             }
         }
-        Arguments parsed = new Arguments(mode, config, overrides, backup, flags, at, onceFrom, setAside);
+        Arguments parsed =
+                new Arguments(mode, config, overrides, backup, flags, at, onceFrom, setAside);
         parsed.checkCombination();
         return parsed;
     }

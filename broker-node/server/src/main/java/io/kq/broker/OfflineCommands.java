@@ -13,7 +13,11 @@ record OfflineCommands(NodeConfig config, Host host, PrintStream out, PrintStrea
 
     void run(Arguments arguments) {
         RestoreCommand.Options options =
-                new RestoreCommand.Options(arguments.backup(), arguments.flags(), arguments.at(), arguments.setAside());
+                new RestoreCommand.Options(
+                        arguments.backup(),
+                        arguments.flags(),
+                        arguments.at(),
+                        arguments.setAside());
         try (RecoveryCommands commands =
                 new RecoveryCommands(node(), config.settings(), out, err)) {
             switch (arguments.mode()) {

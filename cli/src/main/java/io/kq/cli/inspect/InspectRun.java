@@ -36,10 +36,8 @@ final class InspectRun {
         }
         InspectPrinter printer =
                 session.format().isJson()
-                        ? new JsonInspection(
-                                session, files, options.records, options.index)
-                        : new TextInspection(
-                                session, files, options.records, options.index);
+                        ? new JsonInspection(session, files, options.records, options.index)
+                        : new TextInspection(session, files, options.records, options.index);
         printer.begin(partitions);
         if (files) {
             for (PartitionOnDisk partition : partitions) {

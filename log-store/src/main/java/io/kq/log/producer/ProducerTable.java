@@ -233,7 +233,9 @@ public final class ProducerTable {
         for (SequencedBatch batch : known.lastBatches()) {
             if (batch.baseOffset() >= inheritedEndOffset && batch.hasSequencesOf(header)) {
                 // A foreign batch is never transactional, and fingerprints omit that flag.
-                if (foreign && (hasTransacted(header.producerId(), known) || !batch.hasFingerprintOf(header))) {
+                if (foreign
+                        && (hasTransacted(header.producerId(), known)
+                                || !batch.hasFingerprintOf(header))) {
                     throw outOfOrder(
                             header, expected + " or the same records and timestamps as before");
                 }
