@@ -35,6 +35,8 @@ import io.kq.runtime.io.DurableFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +118,8 @@ final class DirectoryLogStore implements LogStore {
         this.spare = new SpareSpace(layout.root(), parts.files());
         spare.keep(checkpoints.sizeBytes());
         Housekeeping housekeeping =
-                new Housekeeping(parts.loops(), parts.config(), this::writeCheckpoint);
+                new Housekeeping(
+                        parts.loops(), parts.clock(), parts.config(), this::writeCheckpoint);
         IndexStore index = IndexStore.open(layout.index(), parts.config().indexMemoryBytes());
         this.ids = new IndexIds(layout, index, present);
         this.services = StoreServices.of(layout, parts, housekeeping, index);
@@ -409,15 +412,24 @@ final class DirectoryLogStore implements LogStore {
     DirectoryReport report() {
         return report(
                 logs.values().stream().mapToLong(ReplicaLog::segmentCount).sum(),
-                logs.values().stream().mapToLong(ReplicaLog::sizeBytes).sum());
+                logs.values().stream().mapToLong(ReplicaLog::sizeBytes).sum(),
+                overdueSync());
     }
 
-    /** Reports what placement needs. Omits segment counts and sizes, which visit every log. */
+    private Optional<Duration> overdueSync() {
+        return logs.values().stream()
+                .flatMap(log -> log.unsyncedAge().stream())
+                .max(Comparator.naturalOrder())
+                .filter(age -> age.compareTo(services.config().syncInterval()) > 0);
+    }
+
+    /** Reports what placement needs. Omits the figures that visit every log. */
     DirectoryReport placementReport() {
-        return report(0, 0);
+        return report(0, 0, Optional.empty());
     }
 
-    private DirectoryReport report(long segmentCount, long usedBytes) {
+    private DirectoryReport report(
+            long segmentCount, long usedBytes, Optional<Duration> overdueSync) {
         DiskSpace space = services.space().measured();
         return new DirectoryReport(
                 layout.root(),
@@ -431,7 +443,8 @@ final class DirectoryLogStore implements LogStore {
                 space.freeBytes(),
                 space.totalBytes(),
                 services.syncs().counts(),
-                services.indexStore().isOpen());
+                services.indexStore().isOpen(),
+                overdueSync);
     }
 
     /** Whether the partition has a log here, open or not. */

@@ -1,5 +1,6 @@
 package io.kq.log;
 
+import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.FaultHandler;
 import java.time.Duration;
@@ -7,7 +8,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -48,33 +48,15 @@ final class Housekeeping {
     private static final Duration INDEX_DELAY = Duration.ofSeconds(1);
 
     private final Loops loops;
-    private final Duration syncInterval;
-    private final long unsyncedBytesMax;
+    private final SyncRounds syncRounds;
     private final AtomicInteger openedLogs = new AtomicInteger();
 
     /** Logs with batches that are not in the index yet. Guarded by this. */
     private final Set<ReplicaLog> toIndex = new LinkedHashSet<>();
 
-    /** Logs with unsynced bytes. Guarded by this. */
-    private final Set<ReplicaLog> toSync = new LinkedHashSet<>();
-
-    /** Run after each round of syncs. */
-    private final Runnable afterSyncs;
-
-    /** The directory's appended-bytes counter, as last reported. */
-    private volatile long appendedBytes;
-
-    /** That counter when the last round of syncs began. */
-    private volatile long appendedBytesAtRound;
-
-    /** Whether a round of syncs has been queued ahead of its timer. */
-    private final AtomicBoolean earlyRoundQueued = new AtomicBoolean();
-
-    Housekeeping(Loops loops, LogStoreConfig config, Runnable afterSyncs) {
+    Housekeeping(Loops loops, Clock clock, LogStoreConfig config, Runnable afterSyncs) {
         this.loops = loops;
-        this.syncInterval = config.syncInterval();
-        this.unsyncedBytesMax = config.unsyncedBytesMaxOfAll();
-        this.afterSyncs = afterSyncs;
+        this.syncRounds = new SyncRounds(loops.background(), clock, config, afterSyncs);
     }
 
     /** Schedules writing the log's new index entries to RocksDB. */
@@ -87,27 +69,8 @@ final class Housekeeping {
         loops.background().schedule(INDEX_DELAY, this::indexAll);
     }
 
-    /** Adds the log to the next round of syncs. */
-    void syncSoon(ReplicaLog log) {
-        synchronized (this) {
-            if (!toSync.add(log) || toSync.size() > 1) {
-                return;
-            }
-        }
-        loops.background().schedule(syncInterval, this::syncAll);
-    }
-
-    /**
-     * Receives the total bytes appended to the directory so far. If too many have accumulated since
-     * the last round of syncs, the next round starts at once, because crash recovery would have to
-     * read them all.
-     */
-    void onBytesAppended(long bytes) {
-        appendedBytes = bytes;
-        if (bytes - appendedBytesAtRound > unsyncedBytesMax
-                && earlyRoundQueued.compareAndSet(false, true)) {
-            loops.background().submit(this::syncAll);
-        }
+    SyncRounds syncRounds() {
+        return syncRounds;
     }
 
     /** Returns the flusher for a log that is being opened, in round-robin order. */
@@ -127,19 +90,12 @@ final class Housekeeping {
     }
 
     private void indexAll() {
-        takeAll(toIndex).forEach(ReplicaLog::drainIndex);
+        takeLogsToIndex().forEach(ReplicaLog::drainIndex);
     }
 
-    private void syncAll() {
-        appendedBytesAtRound = appendedBytes;
-        earlyRoundQueued.set(false);
-        takeAll(toSync).forEach(ReplicaLog::syncInBackground);
-        afterSyncs.run();
-    }
-
-    private synchronized List<ReplicaLog> takeAll(Set<ReplicaLog> from) {
-        List<ReplicaLog> logs = new ArrayList<>(from);
-        from.clear();
+    private synchronized List<ReplicaLog> takeLogsToIndex() {
+        List<ReplicaLog> logs = new ArrayList<>(toIndex);
+        toIndex.clear();
         return logs;
     }
 

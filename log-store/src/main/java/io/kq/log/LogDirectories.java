@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -343,7 +344,8 @@ final class LogDirectories implements LogStore {
                 space.freeBytes(),
                 space.totalBytes(),
                 Durations.Counts.NONE,
-                false);
+                false,
+                Optional.empty());
     }
 
     @Override

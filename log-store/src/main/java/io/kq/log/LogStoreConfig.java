@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param hotBytes this many of the directory's most recently appended bytes are assumed to be in
  *     the page cache
  * @param openFilesMax the limit on open segment files, above which idle ones are closed
- * @param syncInterval how often {@code flush=os} writes are synced, which limits what crash
- *     recovery has to read
+ * @param syncInterval the time within which {@code flush=os} writes are synced, which limits what
+ *     crash recovery has to read
  * @param unsyncedBytesMax a partition is synced early when it has this many unsynced bytes, and all
  *     are when together they have {@value #PARTITIONS_UNSYNCED} times as many
  * @param producerExpiry the idle time after which a producer's state is dropped

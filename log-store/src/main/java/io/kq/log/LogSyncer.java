@@ -16,6 +16,7 @@ import io.kq.runtime.EventLoop;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,7 @@ final class LogSyncer {
     private final LogWriter writer;
     private final ProducerSnapshotFiles snapshots;
     private final DurabilityWatch watch;
+    private final UnsyncedAge unsyncedAge;
     private final EventLoop flusher;
     private final WriteBehind.Backlog backlog;
 
@@ -77,6 +79,7 @@ final class LogSyncer {
         long started =
                 recovered.segments().isEmpty() ? 0 : recovered.segments().last().startedMillis();
         this.durable = checkpointAt(recovered.durable(), started, hadProducers(recovered));
+        this.unsyncedAge = new UnsyncedAge(services.clock());
         this.flusher = services.housekeeping().nextFlusher();
         this.backlog = services.writeBehind().backlog(this::syncAndLogFailure);
     }
@@ -144,7 +147,13 @@ final class LogSyncer {
 
     /** Reports the number of unsynced bytes after an append. Never blocks. */
     void hasUnsynced(long bytes) {
+        unsyncedAge.onAppended();
         backlog.set(bytes);
+    }
+
+    /** The age of the oldest record that is not durable yet, if there is one. Never blocks. */
+    Optional<Duration> unsyncedAge() {
+        return unsyncedAge.get();
     }
 
     /** Runs a {@link #sync} that no request waits for, and logs its failure. */
@@ -180,6 +189,7 @@ final class LogSyncer {
         writer.checkLockNotHeld();
         lock.lock();
         try {
+            unsyncedAge.onSyncStarted();
             requireOpen();
             services.disk().requireNotFailed();
             LogWriter.Unsynced work = writer.takeUnsynced();
@@ -204,6 +214,7 @@ final class LogSyncer {
             watch.fail(e.indefinite());
             throw e.indefinite();
         } finally {
+            unsyncedAge.onSyncEnded();
             lock.unlock();
         }
     }

@@ -32,6 +32,7 @@ import io.kq.runtime.BrokenInvariantException;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -482,6 +483,11 @@ final class ReplicaLog implements PartitionLog {
         syncer.syncAndLogFailure();
     }
 
+    /** The age of the oldest record that is not durable yet, if there is one. Never blocks. */
+    Optional<Duration> unsyncedAge() {
+        return closedError == null ? syncer.unsyncedAge() : Optional.empty();
+    }
+
     private void snapshotProducers(LogWriter.Roll roll) {
         if (closedError != null) {
             return;
@@ -538,7 +544,7 @@ final class ReplicaLog implements PartitionLog {
 
     private void queueSync() {
         if (syncQueued.compareAndSet(false, true)) {
-            services.housekeeping().syncSoon(this);
+            services.housekeeping().syncRounds().add(this);
         }
     }
 
@@ -551,12 +557,13 @@ final class ReplicaLog implements PartitionLog {
 
         @Override
         public void hasUnsynced(long unsyncedBytes) {
+            // In this order, a log that reports an unsynced age always has a sync ahead.
+            syncer.hasUnsynced(unsyncedBytes);
             if (!syncQueued.get()) {
                 queueSync();
             }
-            syncer.hasUnsynced(unsyncedBytes);
             flushSchedule.onAppended(config);
-            services.housekeeping().onBytesAppended(services.appendedBytes().get());
+            services.housekeeping().syncRounds().onBytesAppended(services.appendedBytes().get());
             if (unsyncedBytes > services.config().unsyncedBytesMax()
                     && syncUrgent.compareAndSet(false, true)) {
                 services.housekeeping().later(ReplicaLog.this::syncInBackground);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** A disk that fails when told to: after some bytes of a write, at a cut, at an fsync. */
 final class FailingLogFiles implements LogFiles {
@@ -26,6 +27,9 @@ final class FailingLogFiles implements LogFiles {
     int forces;
     int writes;
     Runnable beforeWriting = () -> {};
+
+    /** If present, it runs in place of each sync of a file or directory. */
+    Optional<Runnable> simulatedSync = Optional.empty();
 
     @Override
     public LogFile create(Path file) throws IOException {
@@ -69,7 +73,11 @@ final class FailingLogFiles implements LogFiles {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        disk.syncDirectory(directory);
+        if (simulatedSync.isPresent()) {
+            simulatedSync.get().run();
+        } else {
+            disk.syncDirectory(directory);
+        }
     }
 
     private final class FailingLogFile implements LogFile {
@@ -114,7 +122,11 @@ final class FailingLogFiles implements LogFiles {
             if (forceFails) {
                 throw new IOException(BROKEN);
             }
-            file.force();
+            if (simulatedSync.isPresent()) {
+                simulatedSync.get().run();
+            } else {
+                file.force();
+            }
         }
 
         @Override

@@ -15,7 +15,7 @@ class FlushScheduleTest {
 
     @TempDir Path directory;
 
-    private static LogConfig flushing(long recordCount, long delayMillis) {
+    static LogConfig flushing(long recordCount, long delayMillis) {
         return new LogConfig(
                 1 << 20,
                 Duration.ofDays(1),

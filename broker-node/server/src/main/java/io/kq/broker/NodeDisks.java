@@ -15,6 +15,7 @@ import io.kq.broker.health.NodeReport;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.broker.rpc.GrpcServices;
 import io.kq.broker.rpc.node.DiskService;
+import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.controller.DiskReport.Condition;
@@ -66,6 +67,7 @@ final class NodeDisks implements DiskWatch.Host {
             NodeBootstrap bootstrap,
             BrokerLifecycle lifecycle,
             NodeHealth readiness,
+            NodeStorage storage,
             StopSequence stop) {
         NodeDisks disks =
                 new NodeDisks(node, lifecycle, readiness, bootstrap.sockets().clientCutoff());
@@ -86,7 +88,7 @@ final class NodeDisks implements DiskWatch.Host {
         watch.start();
         DiskService service = new DiskService(disks::tellVoter, watch::latency);
         return NodeFeature.serving(new GrpcServices(List.of(), List.of(service)), List.of())
-                .withHealth(report -> disks.addFindings(report, watch));
+                .withHealth(report -> disks.addFindings(report, watch, storage));
     }
 
     private boolean isAlone() {
@@ -97,7 +99,7 @@ final class NodeDisks implements DiskWatch.Host {
         node.quorum().get().ifPresent(voter -> voter.reportDisk(report));
     }
 
-    private NodeReport addFindings(NodeReport report, DiskWatch watch) {
+    private NodeReport addFindings(NodeReport report, DiskWatch watch, NodeStorage storage) {
         List<DiskReport> reports =
                 node.quorum().get().map(MetadataQuorum::diskReports).orElse(List.of());
         // The scripts of an older cluster do not expect the warning until it opts in.
@@ -105,8 +107,10 @@ final class NodeDisks implements DiskWatch.Host {
                 rules().demotesSlow()
                         || image().cluster().hasDefault(ChangedDefault.SLOW_DISK_FINDING);
         Map<String, Duration> slow = warnsOfSlow ? watch.slowLatencies() : Map.of();
+        List<DirectoryReport> directories = warnsOfSlow ? storage.directories() : List.of();
         return report.withFindings(DiskFindings.ofReports(reports, image()))
                 .withFindings(DiskFindings.ofSlow(node.nodeId(), slow))
+                .withFindings(DiskFindings.ofOverdueSyncs(node.nodeId(), directories))
                 .withFindings(DiskFindings.ofBlocked(node.nodeId(), watch.blocked()));
     }
 

@@ -145,7 +145,7 @@ record NodeServices(
                         .plus(
                                 NodeProgress.feature(
                                         node, bootstrap.sockets(), partitions, lifecycle))
-                        .plus(NodeDisks.start(node, bootstrap, lifecycle, readiness, stop))
+                        .plus(NodeDisks.start(node, bootstrap, lifecycle, readiness, storage, stop))
                         .plus(adminFeature(requests, balancer))
                         .plus(NodeQueues.feature(node, groups, shares, logOperations, stop))
                         .plus(tiering.feature(metadata, storage, partitions))

@@ -2,6 +2,8 @@ package io.kq.log.disk;
 
 import io.kq.runtime.Durations;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * What one data directory is like at the moment.
@@ -16,6 +18,7 @@ import java.nio.file.Path;
  * @param totalBytes of its file system; -1 if it does not say
  * @param syncs how long it took to bring a log's new bytes to the disk, since the start
  * @param indexOpen false: its RocksDB index is unavailable and reads scan the segments
+ * @param overdueSync the age of its oldest unsynced record, if that exceeds the sync interval
  */
 public record DirectoryReport(
         Path directory,
@@ -29,7 +32,8 @@ public record DirectoryReport(
         long freeBytes,
         long totalBytes,
         Durations.Counts syncs,
-        boolean indexOpen) {
+        boolean indexOpen,
+        Optional<Duration> overdueSync) {
 
     /** The same with another number of partitions. */
     public DirectoryReport withPartitions(int count) {
@@ -45,6 +49,7 @@ public record DirectoryReport(
                 freeBytes,
                 totalBytes,
                 syncs,
-                indexOpen);
+                indexOpen,
+                overdueSync);
     }
 }

@@ -6,6 +6,7 @@ import io.kq.runtime.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,8 @@ class PlacementTest {
                 freeBytes,
                 1000,
                 Durations.Counts.NONE,
-                true);
+                true,
+                Optional.empty());
     }
 
     private static DirectoryReport writable(int partitions, long freeBytes) {

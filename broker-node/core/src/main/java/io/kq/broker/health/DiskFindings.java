@@ -1,5 +1,6 @@
 package io.kq.broker.health;
 
+import io.kq.log.disk.DirectoryReport;
 import io.kq.metadata.controller.DiskReport;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.placement.Demotion;
@@ -69,6 +70,26 @@ public final class DiskFindings {
                 "It delays commits and writes. The node is not demoted, because no peers are much"
                         + " faster, it lacks CPU, or disk.slow.demotion.enable is false.",
                 check(nodeId));
+    }
+
+    /** For a node's own directories whose background syncs miss their interval. */
+    public static List<Finding> ofOverdueSyncs(int nodeId, List<DirectoryReport> directories) {
+        return directories.stream()
+                .flatMap(one -> one.overdueSync().map(age -> overdue(nodeId, one, age)).stream())
+                .toList();
+    }
+
+    private static Finding overdue(int nodeId, DirectoryReport directory, Duration age) {
+        return Finding.of(
+                FindingKind.DIRECTORY_SLOW,
+                1,
+                subject(directory.directory().toString(), nodeId)
+                        + " has records that are not synced after "
+                        + age.toSeconds()
+                        + " s.",
+                "The disk cannot sync all written partitions in time. A power loss would take more"
+                        + " records from this node, and its recovery would take longer.",
+                "give node " + nodeId + " a volume with more IOPS, or fewer partitions");
     }
 
     /** For a node's own directories, whose writes have waited so long. */

@@ -13,6 +13,7 @@ import io.kq.runtime.Durations;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HoldFindingsTest {
@@ -58,6 +59,7 @@ class HoldFindingsTest {
                         50 + bytes,
                         10_000,
                         Durations.Counts.NONE,
-                        true));
+                        true,
+                        Optional.empty()));
     }
 }

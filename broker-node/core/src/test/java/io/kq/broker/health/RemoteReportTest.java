@@ -59,6 +59,7 @@ class RemoteReportTest {
                 freeBytes,
                 100_000,
                 new Durations().counts(),
-                true);
+                true,
+                Optional.empty());
     }
 }

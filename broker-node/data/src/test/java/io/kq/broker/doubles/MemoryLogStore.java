@@ -14,6 +14,7 @@ import io.kq.runtime.Usage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -125,7 +126,8 @@ public final class MemoryLogStore implements LogStore {
                         -1,
                         -1,
                         Durations.Counts.NONE,
-                        true));
+                        true,
+                        Optional.empty()));
     }
 
     @Override

@@ -200,7 +200,8 @@ final class SampleNode implements HostedPartitions, Coordination {
                 freeBytes,
                 2000,
                 syncs.counts(),
-                true);
+                true,
+                Optional.empty());
     }
 
     /** The more, the higher the partition's number. */
