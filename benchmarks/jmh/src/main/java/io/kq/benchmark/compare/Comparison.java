@@ -1,12 +1,14 @@
 package io.kq.benchmark.compare;
 
 import io.kq.benchmark.compare.cluster.Network;
+import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.compare.report.LatencyPlot;
 import io.kq.benchmark.compare.report.Report;
 import io.kq.benchmark.compare.report.Results;
 import io.kq.benchmark.compare.report.Row;
 import io.kq.benchmark.compare.report.Sample;
 import io.kq.benchmark.compare.report.Tables;
+import io.kq.benchmark.compare.report.Validity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.AppInfoParser;
 
 /** Runs the selected workloads, and publishes each one's samples as soon as it has them. */
@@ -38,7 +41,10 @@ public final class Comparison {
         this.distribution = distribution;
         this.commit = commit;
         this.options = options;
-        this.workloads = options.workloads();
+        this.workloads =
+                options.existing().isPresent()
+                        ? ExistingClusters.possible(options.workloads())
+                        : options.workloads();
         this.report = report(root);
     }
 
@@ -69,6 +75,7 @@ public final class Comparison {
     private int run() throws IOException, InterruptedException {
         if (options.reportOnly()) {
             report.write();
+            report.explain().forEach(System.out::println);
             return 0;
         }
         Path file =
@@ -78,10 +85,14 @@ public final class Comparison {
         Results results = options.storesSamples() ? Results.read(file) : new Results();
         List<Workload> remaining = selected(results);
         if (remaining.isEmpty()) {
-            log.say("Every selected workload has samples.");
+            log.say("Every selected workload has valid samples.");
             return 0;
         }
+        List<String> names = remaining.stream().map(Workload::name).toList();
         Testbed testbed = Testbed.start(root, distribution, options);
+        if (options.existing().isPresent()) {
+            log.say("Connected to " + existingClusters(testbed) + ".");
+        }
         Network network = new Network(root, testbed.clusters());
         List<String> failed = new ArrayList<>();
         for (; !remaining.isEmpty(); remaining.remove(0)) {
@@ -89,28 +100,51 @@ public final class Comparison {
             setRoundTrip(network, options.roundTrip(workload));
             Duration allowance =
                     WarmUpPolicy.allowance(remaining, options.time().minus(log.elapsed()), options);
-            List<Sample> samples = new WorkloadRun(workload, testbed, options, log).run(allowance);
-            if (!samples.isEmpty()) {
+            List<Contender> contenders = contenders(workload, results);
+            if (!contenders.equals(options.contenders(workload))) {
+                log.say(workload.name() + " skips what has fallen behind at a lower rate.");
+            }
+            List<Sample> samples =
+                    new WorkloadRun(workload, contenders, testbed, options, log).run(allowance);
+            boolean allFailed = samples.isEmpty() && !contenders.isEmpty();
+            if (!allFailed) {
                 results.replace(workload.name(), conditions(testbed), samples);
             }
-            if (samples.isEmpty() || !isComplete(workload, results)) {
+            if (allFailed || !isComplete(workload, results)) {
                 failed.add(workload.name());
             }
-            if (options.storesSamples() && !samples.isEmpty()) {
+            if (options.storesSamples() && !allFailed) {
                 results.write(file);
                 report.write();
             }
         }
+        print(results, names);
+        log.say(failed.isEmpty() ? "Done." : "Failed: " + String.join(", ", failed));
+        return failed.isEmpty() ? 0 : 1;
+    }
+
+    /** The run's own report has the invalid rows too, and says what is wrong with them. */
+    private void print(Results results, List<String> measured) throws IOException {
         String reference = options.baseline().isPresent() ? "Baseline" : "Kafka";
         List<Row> rows = Workloads.rows(workloads);
         System.out.print(Tables.full(rows, results, reference));
+        options.validity().explain(results, measured, reference).forEach(System.out::println);
         Optional<String> plot = LatencyPlot.of(rows, results, reference);
         if (plot.isPresent()) {
             Path svg = root.resolve("benchmarks/jmh/target/latency-curve.svg");
             log.say("Wrote " + Files.writeString(svg, plot.get()));
         }
-        log.say(failed.isEmpty() ? "Done." : "Failed: " + String.join(", ", failed));
-        return failed.isEmpty() ? 0 : 1;
+    }
+
+    /** A product that has fallen behind would take ever longer for the higher rates of a curve. */
+    private List<Contender> contenders(Workload workload, Results results) {
+        List<Contender> contenders = new ArrayList<>(options.contenders(workload));
+        if (LatencyPlot.isPoint(workload.name())) {
+            for (Workload lower : workloads.subList(0, workloads.indexOf(workload))) {
+                contenders.removeIf(one -> !Validity.keepsUp(results, lower.name(), one));
+            }
+        }
+        return contenders;
     }
 
     private void setRoundTrip(Network network, Duration wanted)
@@ -126,13 +160,21 @@ public final class Comparison {
     }
 
     private List<Workload> selected(Results stored) {
+        if (options.existing().isPresent()) {
+            List<Workload> wanted = options.workloads().stream().filter(options::selects).toList();
+            ExistingClusters.skipped(wanted).forEach(log::say);
+        }
         List<Workload> selected = new ArrayList<>(workloads);
         selected.removeIf(workload -> !options.selects(workload));
         if (selected.isEmpty()) {
             List<String> names = workloads.stream().map(Workload::name).toList();
             throw new IllegalArgumentException("--rows matches none of " + names + ".");
         }
-        selected.removeIf(workload -> options.resume() && isComplete(workload, stored));
+        selected.removeIf(
+                workload ->
+                        options.resume()
+                                && isComplete(workload, stored)
+                                && options.validity().isComparable(stored, workload.name()));
         if (!Network.canDelay() && selected.removeIf(one -> !options.roundTrip(one).isZero())) {
             String reason = "Workloads with a delay need root, ip, iptables and python3.";
             if (selected.isEmpty()) {
@@ -144,17 +186,31 @@ public final class Comparison {
     }
 
     private boolean isComplete(Workload workload, Results results) {
-        return options.contenders(workload).stream()
+        return contenders(workload, results).stream()
                 .allMatch(contender -> results.has(workload.name(), contender));
+    }
+
+    private static String existingClusters(Testbed testbed) {
+        return testbed.clusters().stream()
+                .map(one -> (one.isKq() ? "kq" : "Kafka") + " (" + one.topics().describe() + ")")
+                .collect(Collectors.joining(" and "));
+    }
+
+    private String products(Testbed testbed) throws IOException {
+        if (options.existing().isPresent()) {
+            return existingClusters(testbed) + ", from Kafka's client";
+        }
+        return "kq "
+                + commit
+                + (testbed.usesClassArchive() ? " with a class archive" : "")
+                + (options.kqOnly() ? " and Kafka's client" : " and Kafka");
     }
 
     private String conditions(Testbed testbed) throws IOException {
         return String.format(
                 Locale.ROOT,
-                "kq %s%s and %s %s on %s: %s. %s of %d s, `--minutes %d`.",
-                commit,
-                testbed.usesClassArchive() ? " with a class archive" : "",
-                options.kqOnly() ? "Kafka's client" : "Kafka",
+                "%s %s on %s: %s. %s of %d s, `--minutes %d`.",
+                products(testbed),
                 AppInfoParser.getVersion(),
                 LocalDate.now(ZoneOffset.UTC),
                 testbed.machine().describe(),

@@ -1,9 +1,11 @@
 package io.kq.benchmark.compare;
 
+import io.kq.benchmark.compare.cluster.Endpoint;
 import io.kq.benchmark.compare.cluster.NodeSetup;
 import io.kq.benchmark.compare.cluster.Volume;
 import io.kq.benchmark.compare.report.Contender;
 import io.kq.benchmark.compare.report.SuiteTable;
+import io.kq.benchmark.compare.report.Validity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,9 +13,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** The command line, which the top of {@code benchmarks/compare.sh} describes. */
@@ -30,6 +35,7 @@ final class Options {
 
     private final Optional<Suite> suite;
     private final Optional<Publication> publication;
+    private final Optional<ExistingClusters> existing;
     private final List<String> settings = new ArrayList<>();
     private OptionalInt size = OptionalInt.empty();
     private Pattern rows = Pattern.compile("");
@@ -51,6 +57,7 @@ final class Options {
     Options(List<String> arguments) {
         Deque<String> rest = new ArrayDeque<>(arguments);
         Optional<String> suiteName = Optional.empty();
+        Map<String, String> connection = new HashMap<>();
         while (!rest.isEmpty()) {
             String option = rest.remove();
             switch (option) {
@@ -75,6 +82,8 @@ final class Options {
                 case "--suite" -> suiteName = Optional.of(value(option, rest));
                 case "--size" -> size = OptionalInt.of(number(option, rest, 1, 999_999_999));
                 case "--set" -> settings.add(value(option, rest));
+                case "--kq-bootstrap", "--kq-config", "--kafka-bootstrap", "--kafka-config" ->
+                        connection.put(option, value(option, rest));
                 case "--quick" -> {
                     quick = true;
                     minutes = OptionalInt.of(0);
@@ -91,7 +100,52 @@ final class Options {
         } else if (size.isPresent()) {
             throw new IllegalArgumentException("--size needs --suite.");
         }
-        publication = otherWorkloads.flatMap(Publication::of);
+        publication = otherWorkloads.flatMap(Publication::containing);
+        existing = existingClusters(connection);
+        if (existing.isPresent()) {
+            requireOnlyClientOptions(suiteName);
+            kqOnly |= existing.get().kafka().isEmpty();
+        }
+    }
+
+    private static Optional<ExistingClusters> existingClusters(Map<String, String> connection) {
+        Optional<Endpoint> kq = endpoint("--kq", connection);
+        Optional<Endpoint> kafka = endpoint("--kafka", connection);
+        if (kafka.isPresent() && kq.isEmpty()) {
+            throw new IllegalArgumentException("--kafka-bootstrap needs --kq-bootstrap.");
+        }
+        return kq.map(endpoint -> new ExistingClusters(endpoint, kafka));
+    }
+
+    private static Optional<Endpoint> endpoint(String prefix, Map<String, String> connection) {
+        Optional<String> bootstrap = Optional.ofNullable(connection.get(prefix + "-bootstrap"));
+        Optional<Path> file = Optional.ofNullable(connection.get(prefix + "-config")).map(Path::of);
+        if (file.isPresent() && bootstrap.isEmpty()) {
+            throw new IllegalArgumentException(prefix + "-config needs " + prefix + "-bootstrap.");
+        }
+        return bootstrap.map(addresses -> Endpoint.of(addresses, file));
+    }
+
+    private void requireOnlyClientOptions(Optional<String> suiteName) {
+        if (otherWorkloads.isPresent()
+                && suiteName.filter(ExistingClusters.SUITES::contains).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "Existing clusters run only the usual workloads, and the suites "
+                            + String.join(" and ", new TreeSet<>(ExistingClusters.SUITES))
+                            + ".");
+        }
+        if (changesNodes()) {
+            throw new IllegalArgumentException(
+                    "--baseline, --profile, --round-trip and --set do not apply to existing"
+                            + " clusters.");
+        }
+    }
+
+    private boolean changesNodes() {
+        return !settings.isEmpty()
+                || baseline.isPresent()
+                || roundTrip.isPresent()
+                || profiles.isPresent();
     }
 
     private int size(int full) {
@@ -127,7 +181,10 @@ final class Options {
 
     /** In the order in which they take turns. */
     List<Contender> contenders(Workload workload) {
-        boolean ownClient = workload.kqClient() && kqClient.matcher(workload.name()).find();
+        boolean ownClient =
+                workload.kqClient()
+                        && kqClient.matcher(workload.name()).find()
+                        && existing.map(ExistingClusters::acceptsKqClient).orElse(true);
         return Arrays.stream(Contender.values())
                 .filter(one -> one != Contender.REFERENCE || !kqOnly)
                 .filter(one -> one != Contender.KQ_CLIENT || ownClient)
@@ -150,10 +207,20 @@ final class Options {
                         .orElse(!kqOnly && otherWorkloads.isEmpty());
         return !quick
                 && proper
-                && settings.isEmpty()
-                && baseline.isEmpty()
-                && roundTrip.isEmpty()
-                && profiles.isEmpty();
+                && rounds() >= validity().roundsMin()
+                && existing.isEmpty()
+                && !changesNodes();
+    }
+
+    /** A stored table has one rule for all its runs, also for those with longer rounds. */
+    Validity validity() {
+        int published = publication.map(Publication::seconds).orElse(0);
+        return Validity.forRoundsOf(
+                Duration.ofSeconds(Math.min(published, roundLength().toSeconds())));
+    }
+
+    Optional<ExistingClusters> existing() {
+        return existing;
     }
 
     /** The time that the run should take; zero: no warm-up. */
@@ -161,7 +228,7 @@ final class Options {
         return Duration.ofMinutes(minutes.orElse(publication.map(Publication::minutes).orElse(60)));
     }
 
-    /** How long a contender may warm up for a README row, whatever {@link #time} leaves. */
+    /** How long a product may warm up for a workload, whatever {@link #time} leaves. */
     Duration warmUpMax() {
         return Duration.ofSeconds(warmUpSecondsMax);
     }
@@ -172,7 +239,7 @@ final class Options {
     }
 
     int rounds() {
-        return rounds.orElse(publication.map(Publication::rounds).orElse(3));
+        return rounds.orElse(validity().roundsMin());
     }
 
     Duration roundLength() {
@@ -207,7 +274,7 @@ final class Options {
     }
 
     boolean keepsMemoryFull() {
-        return !quick && suite.isEmpty();
+        return !quick && suite.isEmpty() && existing.isEmpty();
     }
 
     boolean reportOnly() {

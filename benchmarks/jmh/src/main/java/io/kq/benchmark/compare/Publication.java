@@ -1,6 +1,8 @@
 package io.kq.benchmark.compare;
 
 import io.kq.benchmark.compare.report.SuiteTable;
+import io.kq.benchmark.compare.report.Validity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -11,50 +13,68 @@ import java.util.stream.Stream;
  *
  * @param seconds of a round; shorter ones are not published
  */
-record Publication(SuiteTable table, int rounds, int seconds, int minutes) {
+record Publication(SuiteTable table, int seconds, int minutes) {
 
     static List<Publication> all() {
         SuiteTable jobs =
-                new SuiteTable("jobs", "Job queues", Workloads.rows(Workloads.jobs()), false);
-        SuiteTable scaleOut =
-                table(
+                new SuiteTable(
+                        "jobs",
+                        "Job queues",
+                        Workloads.rows(Workloads.jobs()),
+                        false,
+                        Validity.SHORT_ROUNDS);
+        return List.of(
+                of(
+                        "sustained",
+                        "Sustained throughput",
+                        300,
+                        60,
+                        SustainedSuites.throughput(),
+                        SustainedSuites.singleNodeThroughput()),
+                of("latency-curve", "Latency against the offered rate", 60, 120),
+                of("volumes", "Limited volumes", 70, 45),
+                of("sick-disks", "A hung or slow volume", 40, 55),
+                of(
                         "scale-out",
                         "Scaling out",
+                        60,
+                        10,
                         SustainedSuites.scaleOut(3),
                         SustainedSuites.scaleOut(6),
-                        SustainedSuites.scaleOut(9));
-        SuiteTable reads =
-                table(
+                        SustainedSuites.scaleOut(9)),
+                of(
                         "reads",
                         "Cached reads",
+                        4,
+                        15,
                         SustainedSuites.reads(true),
-                        SustainedSuites.reads(false));
-        return List.of(
-                new Publication(table("sustained", "Sustained throughput"), 1, 300, 25),
-                new Publication(
-                        table("latency-curve", "Latency against the offered rate"), 1, 60, 45),
-                new Publication(table("volumes", "Limited volumes"), 3, 70, 40),
-                new Publication(table("sick-disks", "A hung or slow volume"), 1, 40, 22),
-                new Publication(scaleOut, 1, 60, 3),
-                new Publication(reads, 5, 4, 8),
-                new Publication(table("burst", "Memory in a burst"), 3, 4, 0),
-                new Publication(jobs, 3, 4, 15));
+                        SustainedSuites.reads(false)),
+                of("burst", "Memory in a burst", 4, 0),
+                new Publication(jobs, 4, 20));
     }
 
     /** The one that has all rows of these workloads. */
-    static Optional<Publication> of(List<Workload> workloads) {
+    static Optional<Publication> containing(List<Workload> workloads) {
         return all().stream()
                 .filter(one -> one.table().rows().containsAll(Workloads.rows(workloads)))
                 .findFirst();
     }
 
-    private static SuiteTable table(String suite, String title) {
-        return table(suite, title, Suite.named(suite, size -> size));
+    private static Publication of(String suite, String title, int seconds, int minutes) {
+        return of(suite, title, seconds, minutes, Suite.named(suite, size -> size));
     }
 
-    private static SuiteTable table(String name, String title, Suite... suites) {
+    private static Publication of(
+            String name, String title, int seconds, int minutes, Suite... suites) {
         List<Workload> workloads =
                 Stream.of(suites).flatMap(suite -> suite.workloads().stream()).toList();
-        return new SuiteTable(name, title, Workloads.rows(workloads), suites[0].besideKafka());
+        SuiteTable table =
+                new SuiteTable(
+                        name,
+                        title,
+                        Workloads.rows(workloads),
+                        suites[0].besideKafka(),
+                        Validity.forRoundsOf(Duration.ofSeconds(seconds)));
+        return new Publication(table, seconds, minutes);
     }
 }

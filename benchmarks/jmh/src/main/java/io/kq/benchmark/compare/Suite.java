@@ -42,6 +42,7 @@ record Suite(
             case "overload" -> overload(size.applyAsInt(2_000_000));
             case "schemas" -> schemas(size.applyAsInt(100_000));
             case "sustained" -> SustainedSuites.throughput();
+            case "sustained-single" -> SustainedSuites.singleNodeThroughput();
             case "latency-curve" -> SustainedSuites.latencyCurve(size.applyAsInt(96_000));
             case "volumes" -> SustainedSuites.volumes();
             case "sick-disks" -> SustainedSuites.sickDisks();

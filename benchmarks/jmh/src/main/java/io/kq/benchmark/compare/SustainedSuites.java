@@ -3,6 +3,7 @@ package io.kq.benchmark.compare;
 import io.kq.benchmark.compare.client.Batching;
 import io.kq.benchmark.compare.cluster.Cluster;
 import io.kq.benchmark.compare.cluster.NodeSetup;
+import io.kq.benchmark.compare.cluster.Product;
 import io.kq.benchmark.compare.cluster.Volume;
 import io.kq.benchmark.compare.load.Backlog;
 import io.kq.benchmark.compare.load.BulkWritesLoad;
@@ -30,23 +31,36 @@ final class SustainedSuites {
     /** In records per second. Steps of two would be too coarse for a ratio of rates. */
     private static final List<Integer> RATES =
             List.of(
-                    1_000, 2_000, 4_000, 6_000, 8_000, 12_000, 16_000, 24_000, 32_000, 48_000,
-                    64_000, 96_000);
+                    250, 500, 1_000, 2_000, 4_000, 6_000, 8_000, 12_000, 16_000, 24_000, 32_000,
+                    48_000, 64_000, 96_000);
 
     private SustainedSuites() {}
 
     static Suite throughput() {
+        return throughput("sustained", "Three nodes, three replicas", Cluster.NODES);
+    }
+
+    /** Three nodes and their clients can need more CPUs than the machine has. */
+    static Suite singleNodeThroughput() {
+        return throughput("sustained-single", "One node, one replica", 1);
+    }
+
+    private static Suite throughput(String name, String label, int nodeCount) {
         Workload workload =
-                Workload.of("sustained", new SustainedLoad())
+                Workload.of(name, new SustainedLoad())
                         .withKqClient()
                         .overheadSeconds(40)
                         .row(
                                 "rate",
-                                "100-byte records with a consumer and retention",
+                                label + ": 100-byte records with a consumer and retention",
                                 Unit.RECORDS_PER_SECOND)
                         .row("cpu", "The same: broker CPU", Unit.SECONDS_PER_GIGABYTE)
                         .row("kept", "The same: not yet deleted at the end", Unit.PERCENT);
-        NodeSetup nodes = NodeSetup.STANDARD.with(List.of("log.retention.check.interval.ms=2000"));
+        NodeSetup nodes =
+                new NodeSetup(
+                        nodeCount,
+                        Product.HEAP_OPTIONS,
+                        List.of("log.retention.check.interval.ms=2000"));
         return new Suite(nodes, List.of(workload), true, Optional.empty());
     }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** The clusters of a run, in a temporary directory. They end with this process. */
+/** The clusters of a run, in a temporary directory. Those that it starts end with this process. */
 public final class Testbed {
 
     private final Path directory;
@@ -41,12 +41,19 @@ public final class Testbed {
     static Testbed start(Path root, Path distribution, Options options)
             throws IOException, InterruptedException {
         Testbed testbed = empty(root, options.keepsMemoryFull());
+        Optional<ExistingClusters> existing = options.existing();
+        if (existing.isPresent()) {
+            testbed.connect(existing.get(), options.kqOnly());
+            return testbed;
+        }
         KqProduct kq = new KqProduct(distribution, options.nodes());
         Certificates certificates = testbed.createCertificates(kq);
         if (!options.kqOnly()) {
             Product kafka =
                     new KafkaProduct(
-                            root.resolve("benchmarks/kafka/target/lib"), options.kafkaSettings());
+                            root.resolve("benchmarks/kafka/target/lib"),
+                            options.nodes().count(),
+                            options.kafkaSettings());
             Product reference =
                     options.baseline()
                             .<Product>map(home -> new KqProduct(home, kq.setup()))
@@ -79,6 +86,13 @@ public final class Testbed {
         Testbed testbed = new Testbed(directory, logs, new Machine(directory, keepMemoryFull));
         Runtime.getRuntime().addShutdownHook(new Thread(testbed::close));
         return testbed;
+    }
+
+    private void connect(ExistingClusters existing, boolean kqOnly) throws InterruptedException {
+        if (!kqOnly) {
+            clusters.add(new Cluster(existing.kafka().orElseThrow(), false, directory));
+        }
+        clusters.add(new Cluster(existing.kq(), true, directory));
     }
 
     private Certificates createCertificates(KqProduct kq) throws IOException, InterruptedException {

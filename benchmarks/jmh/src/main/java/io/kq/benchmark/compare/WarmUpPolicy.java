@@ -69,10 +69,10 @@ final class WarmUpPolicy {
         return allowance.multipliedBy(weight(cold.get(0), againstKafka)).dividedBy(weights);
     }
 
-    /** How long a contender may warm up. One that the README shows may exceed its share. */
-    static Duration limit(Workload workload, Contender contender, Duration share, Options options) {
-        boolean inReadme = workload.hasHeadline() && contender != Contender.KQ_CLIENT;
-        return inReadme && share.compareTo(options.warmUpMax()) < 0 ? options.warmUpMax() : share;
+    /** How long a contender may warm up. A cold product wastes the row, so it may take longer. */
+    static Duration limit(Contender contender, Duration share, Options options) {
+        boolean decidesRow = contender != Contender.KQ_CLIENT;
+        return decidesRow && share.compareTo(options.warmUpMax()) < 0 ? options.warmUpMax() : share;
     }
 
     /** Kafka warms up more slowly, so it gets the most. A baseline gets as much as kq. */

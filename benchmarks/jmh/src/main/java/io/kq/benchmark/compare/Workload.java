@@ -5,6 +5,7 @@ import io.kq.benchmark.compare.report.Row;
 import io.kq.benchmark.compare.report.Row.Unit;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -45,10 +46,6 @@ record Workload(
         return new Workload(name, load, kqClient, warmUpWeight, overheadSeconds, time, rows);
     }
 
-    boolean hasHeadline() {
-        return rows.stream().anyMatch(Row::inReadme);
-    }
-
     boolean hasFigure(String figure) {
         return rows.stream().anyMatch(row -> row.figure().equals(figure));
     }
@@ -60,6 +57,12 @@ record Workload(
     /** A row that the README always shows. */
     Workload headline(String figure, String label, Unit unit) {
         return with(new Row(name, figure, label, unit, true));
+    }
+
+    /** The same with only the rows that match. */
+    Workload withRows(Predicate<Row> kept) {
+        List<Row> some = rows.stream().filter(kept).toList();
+        return new Workload(name, load, kqClient, warmUpWeight, overheadSeconds, roundTrip, some);
     }
 
     private Workload with(Row row) {

@@ -47,19 +47,24 @@ final class WorkloadRun {
     private final List<Contender> contenders;
     private final List<Sample> samples = new ArrayList<>();
 
-    /** The first row's figure in all rounds so far, those of the warm-up included. */
+    /** The first row's figure in the warm-up rounds so far. */
     private final Map<Contender, List<Double>> histories = new EnumMap<>(Contender.class);
 
     private final Map<Contender, List<Double>> jitPercents = new EnumMap<>(Contender.class);
     private final Set<Contender> warm = EnumSet.noneOf(Contender.class);
     private boolean retried;
 
-    WorkloadRun(Workload workload, Testbed testbed, Options options, Log log) {
+    WorkloadRun(
+            Workload workload,
+            List<Contender> contenders,
+            Testbed testbed,
+            Options options,
+            Log log) {
         this.workload = workload;
         this.testbed = testbed;
         this.options = options;
         this.log = log;
-        this.contenders = new ArrayList<>(options.contenders(workload));
+        this.contenders = new ArrayList<>(contenders);
     }
 
     /** Returns the samples of the contenders that completed all rounds. */
@@ -126,7 +131,7 @@ final class WorkloadRun {
             Duration left = end.minus(log.elapsed());
             Duration share = WarmUpPolicy.share(left, cold, options.baseline().isEmpty());
             Contender next = cold.remove(0);
-            warmUp(next, log.elapsed().plus(WarmUpPolicy.limit(workload, next, share, options)));
+            warmUp(next, log.elapsed().plus(WarmUpPolicy.limit(next, share, options)));
         }
     }
 
@@ -160,7 +165,7 @@ final class WorkloadRun {
                                                     f.getValue()))
                             .collect(Collectors.joining(" "));
             say(contender, (number == 0 ? "warm-up" : "round " + number) + ": " + text);
-            if (workload.warmUpWeight() > 0) {
+            if (number == 0) {
                 noteProgress(contender, figures);
             }
         }
@@ -188,7 +193,9 @@ final class WorkloadRun {
         Proc.Share steal = Proc.steal();
         Map<String, Double> figures = new TreeMap<>(CompilerPriority.run(workload.load(), round));
         figures.put(Sample.STEAL, Proc.steal().percentSince(steal));
-        if (workload.warmUpWeight() > 0) {
+        if (round.cluster().isExisting()) {
+            figures.remove(Sample.CPU);
+        } else if (workload.warmUpWeight() > 0) {
             figures.put(Sample.JIT, Proc.compilers(pids).percentSince(compilers));
         }
         deleteTopics(round.cluster());

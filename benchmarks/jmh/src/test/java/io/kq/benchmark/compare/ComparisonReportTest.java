@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -82,25 +83,83 @@ class ComparisonReportTest {
 
     @Test
     void readmeAndChartShowEveryRowThatKqLoses(@TempDir Path root) throws IOException {
-        Files.createDirectories(root.resolve("benchmarks/results"));
-        Path docs = Files.createDirectories(root.resolve("docs/measurements"));
-        Files.writeString(docs.resolve("benchmarks.md"), MARKS);
-        Path readme = Files.writeString(root.resolve("README.md"), MARKS);
-        store(RATE, List.of(samples(RATE, REFERENCE, 1), samples(RATE, KQ, 2)));
-        store(DELAY, List.of(samples(DELAY, REFERENCE, 1, 3), samples(DELAY, KQ, 2, 6)));
-        Report report = new Report(root, List.of(RATE, DELAY), List.of());
+        Report report = emptyReport(root);
+        store(RATE, List.of(rounds(RATE, REFERENCE, 1), rounds(RATE, KQ, 2)));
+        store(DELAY, List.of(rounds(DELAY, REFERENCE, 2), rounds(DELAY, KQ, 4)));
         results.write(report.resultsFile(17));
 
         report.write();
 
-        assertThat(readme)
+        assertThat(root.resolve("README.md"))
                 .content()
-                .contains("| Delay (s) | 2.00 | 4.00 | 2.00x | **Kafka**, ranges overlap |")
+                .contains("| Delay (s) | 2.00 | 4.00 | 2.00x | **Kafka** |")
                 .contains("Conditions of " + DELAY.workload())
                 .doesNotContain("Rate (1/s)", "Conditions of " + RATE.workload());
-        assertThat(docs.resolve("benchmarks.svg"))
+        assertThat(root.resolve("docs/measurements/benchmarks.svg"))
                 .content()
                 .containsSubsequence("Rate", "2.00x better", "Delay", "2.00x worse");
+    }
+
+    @Test
+    void overlappingRangesAreEqual(@TempDir Path root) throws IOException {
+        Report report = emptyReport(root);
+        store(
+                DELAY,
+                List.of(rounds(DELAY, REFERENCE, 2), rounds(DELAY, KQ, 4), samples(DELAY, KQ, 2)));
+        results.write(report.resultsFile(17));
+
+        report.write();
+
+        assertThat(root.resolve("docs/measurements/benchmarks.md"))
+                .content()
+                .contains("| 2.00 | 4.00 (2.00 to 4.00) | 2.00x | equal |");
+        assertThat(root.resolve("docs/measurements/benchmarks.svg"))
+                .content()
+                .containsSubsequence("Delay", ">equal<")
+                .doesNotContain("worse");
+    }
+
+    @Test
+    void noPageShowsAnInvalidRow(@TempDir Path root) throws IOException {
+        Report report = emptyReport(root);
+        Sample cold = new Sample(DELAY.workload(), Sample.COLD, REFERENCE, 1);
+        store(RATE, List.of(rounds(RATE, REFERENCE, 2), rounds(RATE, KQ, 1)));
+        store(DELAY, List.of(rounds(DELAY, REFERENCE, 2), rounds(DELAY, KQ, 4), List.of(cold)));
+        results.write(report.resultsFile(17));
+
+        assertThat(report.files().values())
+                .hasSize(3)
+                .allSatisfy(
+                        page ->
+                                assertThat(page)
+                                        .contains("Rate")
+                                        .doesNotContainIgnoringCase("delay"));
+        assertThat(report.explain())
+                .contains("Not valid: delay on Kafka: not steady after the warm-up.");
+    }
+
+    @Test
+    void anUnvalidatedFileIsPublishedWholeUntilARunStoresInIt(@TempDir Path root)
+            throws IOException {
+        Report report = emptyReport(root);
+        Path file = report.resultsFile(17);
+        Path page = root.resolve("docs/measurements/benchmarks.md");
+        Files.write(file, List.of("# Unvalidated", "# delay: Old.", "delay\tx\tKQ\t1"));
+        assertThat(report.files().get(page)).contains("Delay (s)");
+
+        Results stored = Results.read(file);
+        stored.replace(RATE.workload(), "New.", samples(RATE, KQ, 1));
+        stored.write(file);
+
+        assertThat(report.files().get(page)).contains("No valid results").doesNotContain("|");
+    }
+
+    private static Report emptyReport(Path root) throws IOException {
+        Files.createDirectories(root.resolve("benchmarks/results"));
+        Path docs = Files.createDirectories(root.resolve("docs/measurements"));
+        Files.writeString(docs.resolve("benchmarks.md"), MARKS);
+        Files.writeString(root.resolve("README.md"), MARKS);
+        return new Report(root, List.of(RATE, DELAY), List.of());
     }
 
     @Test
@@ -120,13 +179,13 @@ class ComparisonReportTest {
                             .flatMap(
                                     row ->
                                             Stream.of(
-                                                    samples(
+                                                    rounds(
                                                             row,
                                                             KQ,
                                                             row.workload().equals("offered-96000")
                                                                     ? 11
                                                                     : 9),
-                                                    samples(row, REFERENCE, 12)))
+                                                    rounds(row, REFERENCE, 12)))
                             .flatMap(List::stream)
                             .collect(Collectors.groupingBy(Sample::workload));
             byWorkload.forEach((name, samples) -> stored.replace(name, "Conditions.", samples));
@@ -150,7 +209,12 @@ class ComparisonReportTest {
     @ParameterizedTest
     @CsvSource({
         "--suite sustained, true",
+        "--suite sustained-single, true",
         "--suite sustained --seconds 60, false",
+        "--suite sustained --rounds 2, false",
+        "--rounds 4, false",
+        "--rounds 3 --seconds 60, false",
+        "--kq-bootstrap a:1 --kafka-bootstrap b:1, false",
         "--suite sustained --kq-only, false",
         "--suite scale-out --size 9, true",
         "--suite scale-out --size 4, false",
@@ -181,6 +245,15 @@ class ComparisonReportTest {
     private void store(Row row, List<List<Sample>> samples) {
         List<Sample> all = samples.stream().flatMap(List::stream).toList();
         results.replace(row.workload(), "Conditions of " + row.workload() + ".", all);
+    }
+
+    /** Five valid rounds with this value. */
+    private static List<Sample> rounds(Row row, Contender contender, double value) {
+        Sample figure = new Sample(row.workload(), row.figure(), contender, value);
+        Sample steal = new Sample(row.workload(), Sample.STEAL, contender, 0);
+        return Collections.nCopies(5, List.of(figure, steal)).stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static List<Sample> samples(Row row, Contender contender, double... values) {

@@ -32,25 +32,23 @@ class WarmUpPolicyTest {
     }
 
     @Test
-    void aReadmeRowMayWarmUpBeyondItsShare() {
-        Workload plain = Workload.of("one", round -> Map.of()).row("x", "X", PER_SECOND);
-        Workload headline = plain.headline("y", "Y", PER_SECOND);
+    void aProductMayWarmUpBeyondItsShare() {
         Options options = new Options(List.of("--warm-up-max", "90"));
         Duration share = Duration.ofSeconds(5);
 
-        assertThat(WarmUpPolicy.limit(plain, Contender.KQ, share, options)).hasSeconds(5);
-        assertThat(WarmUpPolicy.limit(headline, Contender.KQ, share, options)).hasSeconds(90);
-        assertThat(WarmUpPolicy.limit(headline, Contender.KQ_CLIENT, share, options)).hasSeconds(5);
+        assertThat(WarmUpPolicy.limit(Contender.REFERENCE, share, options)).hasSeconds(90);
+        assertThat(WarmUpPolicy.limit(Contender.KQ, share, options)).hasSeconds(90);
+        assertThat(WarmUpPolicy.limit(Contender.KQ_CLIENT, share, options)).hasSeconds(5);
     }
 
     @Test
     void warmUpsShareTheTimeThatMeasuredRoundsLeave() {
-        // Two contenders, three rounds, and six seconds for each: 36 s per workload.
+        // Two contenders, five rounds, and six seconds for each: 60 s per workload.
         Workload light = Workload.of("light", round -> Map.of());
         List<Workload> both = List.of(light.warmUpWeight(3), light);
         Options defaults = new Options(List.of());
 
-        assertThat(WarmUpPolicy.allowance(both, Duration.ofSeconds(112), defaults)).hasSeconds(30);
+        assertThat(WarmUpPolicy.allowance(both, Duration.ofSeconds(160), defaults)).hasSeconds(30);
         assertThat(WarmUpPolicy.allowance(both, Duration.ofSeconds(60), defaults)).isZero();
     }
 }

@@ -22,14 +22,19 @@ import org.jspecify.annotations.Nullable;
  * Kafka's Java client with its defaults, except that the kernel sizes its socket buffers.
  *
  * @param ca the trusted CA, if the listener uses TLS
+ * @param properties what else the listener needs, such as SASL settings. A workload's own settings
+ *     override them.
  */
-public record KafkaClient(String bootstrap, Optional<Path> ca) implements Client {
+public record KafkaClient(String bootstrap, Optional<Path> ca, Map<String, String> properties)
+        implements Client {
 
     private Map<String, Object> config(Map<String, ?> settings) {
-        Map<String, Object> config = new HashMap<>(settings);
-        config.put("bootstrap.servers", bootstrap);
+        Map<String, Object> config = new HashMap<>();
         config.put("send.buffer.bytes", -1);
         config.put("receive.buffer.bytes", -1);
+        config.putAll(properties);
+        config.putAll(settings);
+        config.put("bootstrap.servers", bootstrap);
         if (ca.isPresent()) {
             config.put("security.protocol", "SSL");
             // The suite that kq's client prefers.

@@ -11,9 +11,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The nodes of one product, each with a plaintext and a TLS listener for clients. */
+/**
+ * The nodes of one product, each with a plaintext and a TLS listener for clients. An existing
+ * cluster has only an address: it has no nodes that could be started, killed or measured.
+ */
 public final class Cluster {
 
     /** The usual number of nodes, and the most voters and replicas. */
@@ -21,7 +26,8 @@ public final class Cluster {
 
     private final boolean kq;
     private final Ports ports;
-    private final Path ca;
+    private final Endpoint endpoint;
+    private final Optional<Path> ca;
     private final Path directory;
     private final List<Volume> volumes;
     private final Topics topics;
@@ -45,7 +51,8 @@ public final class Cluster {
             throws IOException, InterruptedException {
         this.kq = product instanceof KqProduct;
         this.ports = Ports.free(product.nodeCount());
-        this.ca = certificates.ca();
+        this.endpoint = new Endpoint(ports.addresses(Use.PLAINTEXT), Map.of());
+        this.ca = Optional.of(certificates.ca());
         this.directory = directory;
         this.volumes = List.copyOf(volumes);
         List<Path> data = new ArrayList<>();
@@ -59,7 +66,26 @@ public final class Cluster {
                             .redirectOutput(Redirect.appendTo(log.toFile())));
             data.add(home.resolve("data"));
         }
-        this.topics = new Topics(bootstrap(false), data);
+        this.topics = Topics.ofOwnNodes(endpoint, data);
+    }
+
+    /**
+     * Connects to an existing cluster.
+     *
+     * @throws IllegalArgumentException if it does not respond, or rejects the client
+     */
+    public Cluster(Endpoint endpoint, boolean kq, Path directory) throws InterruptedException {
+        this.kq = kq;
+        this.ports = Ports.NONE;
+        this.endpoint = endpoint;
+        this.ca = Optional.empty();
+        this.directory = directory;
+        this.volumes = List.of();
+        this.topics = Topics.ofExistingCluster(endpoint);
+    }
+
+    public boolean isExisting() {
+        return ports.equals(Ports.NONE);
     }
 
     /** Starts the nodes that do not run, and does not wait for them. */
@@ -96,8 +122,11 @@ public final class Cluster {
         nodes.get(node).waitFor();
     }
 
-    /** Kills all nodes and waits for their end. Any thread. */
+    /** Kills all nodes and waits for their end, or cleans up an existing cluster. Any thread. */
     public void stop() {
+        if (isExisting()) {
+            topics.cleanUp();
+        }
         nodes.forEach(Process::destroyForcibly);
         nodes.forEach(node -> node.onExit().join());
     }
@@ -108,7 +137,12 @@ public final class Cluster {
     }
 
     public String bootstrap(boolean tls) {
-        return ports.addresses(tls ? Use.TLS : Use.PLAINTEXT);
+        return tls ? ports.addresses(Use.TLS) : endpoint.bootstrap();
+    }
+
+    /** What Kafka's clients need beside the address. */
+    public Map<String, String> clientProperties() {
+        return endpoint.properties();
     }
 
     /** A GET request to a kq node's admin port, which also serves the schema registry. */
@@ -120,7 +154,7 @@ public final class Cluster {
     }
 
     /** The CA of the TLS listeners. */
-    public Path ca() {
+    public Optional<Path> ca() {
         return ca;
     }
 

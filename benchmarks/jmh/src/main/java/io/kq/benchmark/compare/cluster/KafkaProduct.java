@@ -12,7 +12,8 @@ import java.util.List;
  * @param libraries the directory with Kafka's jars
  * @param moreSettings each as {@code name=value}
  */
-public record KafkaProduct(Path libraries, List<String> moreSettings) implements Product {
+public record KafkaProduct(Path libraries, int nodeCount, List<String> moreSettings)
+        implements Product {
 
     /** Those of kafka-run-class.sh. */
     private static final List<String> JVM_OPTIONS =
@@ -30,7 +31,6 @@ public record KafkaProduct(Path libraries, List<String> moreSettings) implements
             controller.listener.names=CONTROLLER
             inter.broker.listener.name=NODE
             listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SSL:SSL,NODE:PLAINTEXT,CONTROLLER:PLAINTEXT
-            min.insync.replicas=2
             ssl.keystore.type=PEM
             # As in kq: the kernel sizes socket buffers, and TLS has only version 1.3.
             socket.send.buffer.bytes=-1
@@ -60,6 +60,8 @@ public record KafkaProduct(Path libraries, List<String> moreSettings) implements
     @Override
     public ProcessBuilder configure(int node, Path directory, Ports ports, Path keyStore)
             throws IOException, InterruptedException {
+        int replicas = Math.min(nodeCount, Cluster.NODES);
+        int majority = replicas / 2 + 1;
         List<String> settings =
                 List.of(
                         "node.id=" + node,
@@ -74,6 +76,8 @@ public record KafkaProduct(Path libraries, List<String> moreSettings) implements
                                 + ",CONTROLLER://"
                                 + ports.address(node, Use.QUORUM),
                         "ssl.keystore.location=" + keyStore,
+                        "min.insync.replicas=" + majority,
+                        "offsets.topic.replication.factor=" + replicas,
                         SETTINGS,
                         String.join("\n", moreSettings));
         String file = Files.write(directory.resolve("server.properties"), settings).toString();

@@ -10,6 +10,9 @@ import java.util.stream.IntStream;
 /** The consecutive loopback ports of one cluster. */
 public record Ports(int first, int nodeCount) {
 
+    /** Of a cluster that this process has not started. */
+    static final Ports NONE = new Ports(0, 0);
+
     /** What a port is for. Kafka does not need the last. */
     public enum Use {
         PLAINTEXT(0),

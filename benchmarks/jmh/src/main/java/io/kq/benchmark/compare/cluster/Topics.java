@@ -5,14 +5,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,10 +25,13 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DeleteTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -40,36 +48,75 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public final class Topics {
 
     private static final long RETRY_MILLIS = 20;
+    private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
 
     private final Admin admin;
     private final int nodeCount;
     private final int replicaCount;
+    private final String prefix;
+
+    /** None in an existing cluster. */
     private final List<Path> dataDirectories;
-    private final List<String> existing = new ArrayList<>();
+
+    /** The only topics that are ever deleted. The shutdown hook reads it too. */
+    private final List<String> existing = new CopyOnWriteArrayList<>();
 
     /** Deleted, but their files may still exist. */
     private final List<String> deleted = new ArrayList<>();
 
     private int nameCount;
 
-    Topics(String bootstrap, List<Path> dataDirectories) {
-        this.admin =
-                Admin.create(Map.of("bootstrap.servers", bootstrap, "request.timeout.ms", 10_000));
-        this.dataDirectories = dataDirectories;
-        this.nodeCount = dataDirectories.size();
+    private Topics(Admin admin, int nodeCount, String prefix, List<Path> dataDirectories) {
+        this.admin = admin;
+        this.nodeCount = nodeCount;
         this.replicaCount = Math.min(nodeCount, Cluster.NODES);
+        this.prefix = prefix;
+        this.dataDirectories = dataDirectories;
+    }
+
+    /** For nodes whose ids are the indexes of their data directories. */
+    static Topics ofOwnNodes(Endpoint endpoint, List<Path> dataDirectories) {
+        return new Topics(connect(endpoint), dataDirectories.size(), "compare-", dataDirectories);
+    }
+
+    /** Its names have a random part, so that they are nobody else's. */
+    static Topics ofExistingCluster(Endpoint endpoint) throws InterruptedException {
+        String prefix = "kq-compare-" + HexFormat.of().toHexDigits(new SecureRandom().nextLong());
+        try {
+            Admin admin = connect(endpoint);
+            var options = new DescribeClusterOptions().timeoutMs(REQUEST_TIMEOUT_MILLIS);
+            int brokers = admin.describeCluster(options).nodes().get().size();
+            return new Topics(admin, brokers, prefix + "-", List.of());
+        } catch (ExecutionException | KafkaException e) {
+            Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IllegalArgumentException(
+                    "Failed to connect to " + endpoint + ": " + reason.getMessage(), e);
+        }
+    }
+
+    private static Admin connect(Endpoint endpoint) {
+        Map<String, Object> config = new HashMap<>(endpoint.properties());
+        config.put("bootstrap.servers", endpoint.bootstrap());
+        config.put("request.timeout.ms", REQUEST_TIMEOUT_MILLIS);
+        return Admin.create(config);
+    }
+
+    /** The number of brokers and replicas, and the start of all names. */
+    public String describe() {
+        return "brokers: " + nodeCount + ", replicas: " + replicaCount + ", names: " + prefix + "*";
     }
 
     /** A name for a topic or group that this cluster has not seen. */
     public String newName() {
-        return "compare-" + ++nameCount + "x";
+        return prefix + ++nameCount + "x";
     }
 
     /**
      * Creates a topic with up to three replicas and a majority as {@code min.insync.replicas}, and
      * returns its name once all are in sync.
      *
-     * @param firstLeader leads partition 0; the other partitions go to the nodes in turn
+     * @param firstLeader leads partition 0; the other partitions go to the nodes in turn. An
+     *     existing cluster places the replicas itself.
      */
     public String create(int partitions, int firstLeader) throws InterruptedException {
         return create(partitions, firstLeader, Map.of());
@@ -79,6 +126,17 @@ public final class Topics {
     public String create(int partitions, int firstLeader, Map<String, String> configs)
             throws InterruptedException {
         String topic = newName();
+        NewTopic request =
+                dataDirectories.isEmpty()
+                        ? new NewTopic(topic, partitions, (short) replicaCount)
+                        : new NewTopic(topic, replicasInTurn(partitions, firstLeader));
+        create(request, replicaCount / 2 + 1, configs);
+        awaitInSync(topic);
+        recordCount(topic); // Every leader serves its partition.
+        return topic;
+    }
+
+    private Map<Integer, List<Integer>> replicasInTurn(int partitions, int firstLeader) {
         Map<Integer, List<Integer>> replicas = new HashMap<>();
         for (int partition = 0; partition < partitions; partition++) {
             int leader = firstLeader + partition;
@@ -88,10 +146,7 @@ public final class Topics {
                             .mapToObj(node -> node % nodeCount)
                             .toList());
         }
-        create(topic, replicas, replicaCount / 2 + 1, configs);
-        awaitInSync(topic);
-        recordCount(topic); // Every leader serves its partition.
-        return topic;
+        return replicas;
     }
 
     /** Creates a topic whose one partition has its only replica on node 0, and returns its name. */
@@ -102,21 +157,17 @@ public final class Topics {
     /** The same with these topic configs, and without the throttle. */
     public String createOnFirstNode(Map<String, String> configs) throws InterruptedException {
         String topic = newName();
-        create(topic, Map.of(0, List.of(0)), 1, configs);
+        create(new NewTopic(topic, Map.of(0, List.of(0))), 1, configs);
         recordCount(topic);
         return topic;
     }
 
-    private void create(
-            String topic,
-            Map<Integer, List<Integer>> replicas,
-            int inSyncMin,
-            Map<String, String> configs)
+    private void create(NewTopic request, int inSyncMin, Map<String, String> configs)
             throws InterruptedException {
         Map<String, String> all = new HashMap<>(configs);
         all.put("min.insync.replicas", Integer.toString(inSyncMin));
-        NewTopic request = new NewTopic(topic, replicas).configs(all);
-        existing.add(topic);
+        request.configs(all);
+        existing.add(request.name());
         change(() -> admin.createTopics(List.of(request)).all().get(), TopicExistsException.class);
     }
 
@@ -273,6 +324,22 @@ public final class Topics {
                 deleted.add(topic);
             }
         }
+    }
+
+    /** Tries once to delete the remaining topics, and names those that may be left. Any thread. */
+    void cleanUp() {
+        var options = new DeleteTopicsOptions().timeoutMs(REQUEST_TIMEOUT_MILLIS);
+        var results = admin.deleteTopics(List.copyOf(existing), options).topicNameValues();
+        results.forEach(
+                (topic, result) -> {
+                    try {
+                        result.toCompletionStage().toCompletableFuture().join();
+                    } catch (CompletionException e) {
+                        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                            System.err.println("Failed to delete " + topic + ": " + e.getCause());
+                        }
+                    }
+                });
     }
 
     /** Waits up to ten seconds for the nodes to remove the files of deleted topics. */

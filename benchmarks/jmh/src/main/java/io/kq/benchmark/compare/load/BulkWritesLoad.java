@@ -1,5 +1,6 @@
 package io.kq.benchmark.compare.load;
 
+import io.kq.benchmark.compare.report.Sample;
 import java.util.Map;
 
 /**
@@ -17,6 +18,8 @@ public record BulkWritesLoad(int partitions, int mebibytesPerSecond) implements 
             applications.finish();
             Map<String, Double> figures = applications.p99Millis();
             figures.putAll(used.consumed(SmallApplications.BULK_BYTES));
+            double bulkBytesPerSecond = used.perSecond() * SmallApplications.BULK_BYTES;
+            figures.put(Sample.ACHIEVED, 100 * bulkBytesPerSecond / (mebibytesPerSecond << 20));
             return figures;
         }
     }

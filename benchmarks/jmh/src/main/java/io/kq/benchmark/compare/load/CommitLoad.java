@@ -10,6 +10,11 @@ import org.apache.kafka.common.TopicPartition;
 public record CommitLoad(int groupCount) implements Load {
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         TopicPartition partition = new TopicPartition(round.topics().create(1, 0), 0);
         String prefix = round.topics().newName();

@@ -11,6 +11,11 @@ import java.util.Optional;
 public record ConsumeLoad(Backlog records, boolean tls) implements Load {
 
     @Override
+    public boolean isOnlyAClient() {
+        return !tls;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws InterruptedException {
         String topic = records.prepare(round);
         Usage used = Usage.NONE;

@@ -35,6 +35,11 @@ public final class FleetLoad implements Load {
     private final Backlog shared = new Backlog(payloads, Batching.DEFAULT, PARTITIONS, 0, false);
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         return new Fleet(round, shared.prepare(round)).measure();
     }

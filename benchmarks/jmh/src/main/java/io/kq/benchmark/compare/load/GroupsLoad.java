@@ -12,6 +12,11 @@ import java.util.concurrent.atomic.LongAdder;
 public record GroupsLoad(Backlog records, int groupCount) implements Load {
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         String topic = records.prepare(round);
         String prefix = round.topics().newName();

@@ -3,13 +3,14 @@ package io.kq.benchmark.compare.load;
 import io.kq.benchmark.compare.client.Acks;
 import io.kq.benchmark.compare.client.Batching;
 import io.kq.benchmark.compare.client.Client;
+import io.kq.benchmark.compare.report.Sample;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
 /**
  * The time from a record's scheduled send to the poll that returns it, at a steady rate in one
- * partition. Figures: {@code p50} and {@code p99}, in milliseconds.
+ * partition. Figures: {@code p50} and {@code p99}, in milliseconds, and {@link Sample#ACHIEVED}.
  *
  * @param queue whether the consumer is the member of a share group
  * @param rate in records per second
@@ -25,6 +26,11 @@ public record LatencyLoad(boolean queue, int rate) implements Load {
 
     public LatencyLoad(boolean queue) {
         this(queue, PER_SECOND);
+    }
+
+    @Override
+    public boolean isOnlyAClient() {
+        return true;
     }
 
     @Override
@@ -47,24 +53,33 @@ public record LatencyLoad(boolean queue, int rate) implements Load {
                     progress.visit(partition, offset, value);
                 };
         Acks acks = new Acks();
+        long startNanos;
+        long endNanos;
         try (Client.Reader reader = reader(round, topic);
                 Client.Writer writer =
                         round.client(false).writer(topic, Batching.NO_LINGER, acks)) {
             // Once this record has arrived, both clients are connected.
             writer.send(0, null, new byte[VALUE_BYTES]);
             progress.readUntil(1, reader);
+            startNanos = System.nanoTime();
             try (Workers sender =
                     Workers.start(1, (workers, i) -> send(writer, perSecond, count - 1))) {
                 while (progress.count() < count && !Thread.currentThread().isInterrupted()) {
                     reader.poll(Round.POLL, timer);
                     acks.verify();
                 }
+                endNanos = System.nanoTime();
                 sender.join();
             }
         }
+        double deliveredPerSecond = (count - 1) * 1e9 / (endNanos - startNanos);
         return Map.of(
-                "p50", nanos.getValueAtPercentile(50) / 1e6,
-                "p99", nanos.getValueAtPercentile(99) / 1e6);
+                Sample.ACHIEVED,
+                100 * deliveredPerSecond / perSecond,
+                "p50",
+                nanos.getValueAtPercentile(50) / 1e6,
+                "p99",
+                nanos.getValueAtPercentile(99) / 1e6);
     }
 
     private Client.Reader reader(Round round, String topic) throws InterruptedException {

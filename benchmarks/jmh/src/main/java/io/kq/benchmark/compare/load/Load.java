@@ -15,6 +15,14 @@ public interface Load {
      */
     Map<String, Double> run(Round round) throws Exception;
 
+    /**
+     * Whether it only acts as a client of one listener, on topics and groups of its own. Other
+     * loads never run on an existing cluster.
+     */
+    default boolean isOnlyAClient() {
+        return false;
+    }
+
     /** The records that it reads, which outlast its rounds. */
     default Optional<Backlog> backlog() {
         return Optional.empty();

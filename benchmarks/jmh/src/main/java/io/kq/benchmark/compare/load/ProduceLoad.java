@@ -10,6 +10,11 @@ public record ProduceLoad(Payloads payloads, Batching batching, int partitions, 
         implements Load {
 
     @Override
+    public boolean isOnlyAClient() {
+        return !tls;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         String topic = round.topics().create(partitions, 0);
         Acks acks = new Acks();

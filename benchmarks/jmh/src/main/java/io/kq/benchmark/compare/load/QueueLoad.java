@@ -16,6 +16,11 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 public record QueueLoad(Backlog records, int consumerCount) implements Load {
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         String topic = records.prepare(round);
         String group = round.topics().newShareGroup();

@@ -26,11 +26,11 @@ public record Round(Cluster cluster, boolean kqClient, int number, Duration leng
     }
 
     private Optional<Path> ca(boolean tls) {
-        return tls ? Optional.of(cluster.ca()) : Optional.empty();
+        return tls ? cluster.ca() : Optional.empty();
     }
 
     KafkaClient kafkaClient(boolean tls) {
-        return new KafkaClient(cluster.bootstrap(tls), ca(tls));
+        return new KafkaClient(cluster.bootstrap(tls), ca(tls), cluster.clientProperties());
     }
 
     public KafkaClient kafkaClient() {

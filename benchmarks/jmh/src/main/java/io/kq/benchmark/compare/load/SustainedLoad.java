@@ -23,6 +23,11 @@ public record SustainedLoad() implements Load {
     private static final int LAG_MAX = 2_000_000;
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         String topic = round.topics().create(PARTITIONS, 0, RETENTION);
         Acks acks = new Acks();

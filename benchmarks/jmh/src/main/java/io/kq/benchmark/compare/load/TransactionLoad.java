@@ -22,6 +22,11 @@ public record TransactionLoad(int producerCount) implements Load {
     private static final int VALUE_BYTES = 100;
 
     @Override
+    public boolean isOnlyAClient() {
+        return true;
+    }
+
+    @Override
     public Map<String, Double> run(Round round) throws Exception {
         String topic = round.topics().create(PARTITIONS, 0);
         Set<Long> committed = ConcurrentHashMap.newKeySet();

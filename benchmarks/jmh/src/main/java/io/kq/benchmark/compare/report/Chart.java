@@ -62,7 +62,7 @@ final class Chart {
         svg.append(STYLE);
         add("<rect class=\"page\" width=\"100%%\" height=\"100%%\"/>");
         add("<text class=\"title\" x=\"16\" y=\"24\">%s</text>", title);
-        legend();
+        legend(outcomes.stream().anyMatch(Outcome::isCold));
         axis(bottom);
         for (int i = 0; i < outcomes.size(); i++) {
             row(outcomes.get(i), TOP + i * ROW_HEIGHT + ROW_HEIGHT / 2);
@@ -71,7 +71,7 @@ final class Chart {
         return svg.toString();
     }
 
-    private void legend() {
+    private void legend(boolean hasColdRows) {
         int y = 44;
         bar("ahead", 16, 30, y);
         text(36, y, "start", "Kafka's client: kq ahead");
@@ -81,7 +81,9 @@ final class Chart {
         text(346, y, "start", "Ranges overlap");
         dot(473, y);
         text(486, y, "start", "kq with its own client");
-        text(646, y, "start", "† Still warming up");
+        if (hasColdRows) {
+            text(646, y, "start", "† Still warming up");
+        }
     }
 
     private void axis(int bottom) {
@@ -100,17 +102,20 @@ final class Chart {
 
     private void row(Outcome outcome, int y) {
         double advantage = outcome.advantage(Contender.KQ).orElseThrow();
-        String style = outcome.isBehind() ? "behind" : "ahead";
+        String style = advantage < 1 ? "behind" : "ahead";
         text(LABELS_END, y, "end", outcome.row().label() + outcome.mark());
         bar(outcome.rangesOverlap() ? style + " overlap" : style, ORIGIN, x(advantage), y);
         outcome.advantage(Contender.KQ_CLIENT).ifPresent(own -> dot(x(own), y));
-        text(
-                VALUES_END,
-                y,
-                "end",
-                outcome.isBehind()
-                        ? Summary.format(1 / advantage) + "x worse"
-                        : Summary.format(advantage) + "x better");
+        text(VALUES_END, y, "end", verdict(outcome, advantage));
+    }
+
+    private static String verdict(Outcome outcome, double advantage) {
+        if (outcome.isEqual()) {
+            return "equal";
+        }
+        return outcome.isBehind()
+                ? Summary.format(1 / advantage) + "x worse"
+                : Summary.format(advantage) + "x better";
     }
 
     private static int x(double advantage) {

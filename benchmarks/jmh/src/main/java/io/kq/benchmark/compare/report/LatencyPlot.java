@@ -26,12 +26,20 @@ public final class LatencyPlot {
         this.results = results;
     }
 
-    /** Empty if the rows have fewer than two points. */
+    /** The axis starts at the lowest rate with samples. Empty if it has fewer than two points. */
     public static Optional<String> of(List<Row> rows, Results results, String reference) {
-        List<Row> points = rows.stream().filter(row -> row.workload().startsWith(PREFIX)).toList();
-        return points.size() < 2
+        List<Row> points = rows.stream().filter(row -> isPoint(row.workload())).toList();
+        List<Row> shown =
+                points.stream()
+                        .dropWhile(point -> results.outcomes(List.of(point)).isEmpty())
+                        .toList();
+        return shown.size() < 2
                 ? Optional.empty()
-                : Optional.of(new LatencyPlot(points, results).draw(reference));
+                : Optional.of(new LatencyPlot(shown, results).draw(reference));
+    }
+
+    public static boolean isPoint(String workload) {
+        return workload.startsWith(PREFIX);
     }
 
     private String draw(String reference) {

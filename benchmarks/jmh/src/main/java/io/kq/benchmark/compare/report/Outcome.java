@@ -19,12 +19,7 @@ record Outcome(Row row, Results results) {
     }
 
     private boolean isCold(Contender contender) {
-        return jit(contender)
-                        .filter(share -> share.median() > Sample.WARM_JIT_PERCENT_MAX)
-                        .isPresent()
-                || results.summary(row.workload(), Sample.COLD, contender)
-                        .filter(cold -> cold.max() > 0)
-                        .isPresent();
+        return !Validity.coldness(results, row.workload(), contender).isEmpty();
     }
 
     /** What follows the row's name in a table or the chart. */
@@ -47,9 +42,14 @@ record Outcome(Row row, Results results) {
         return ratio(contender).map(ratio -> row.unit().advantage(ratio, 1));
     }
 
-    /** Whether kq's median with Kafka's client is worse than the reference's. */
+    /** Whether the rounds do not tell the products apart. Unvalidated tables name a leader. */
+    boolean isEqual() {
+        return rangesOverlap() && !results.isUnvalidated();
+    }
+
+    /** Whether kq with Kafka's client is worse than the reference. */
     boolean isBehind() {
-        return advantage(Contender.KQ).filter(times -> times < 1).isPresent();
+        return !isEqual() && advantage(Contender.KQ).filter(times -> times < 1).isPresent();
     }
 
     /** Whether the rounds of kq with Kafka's client and of the reference overlap. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * The samples for one Java version. In the file, a line {@code # WORKLOAD: CONDITIONS} precedes the
@@ -20,6 +21,13 @@ public final class Results {
     private static final String HEADER = "# ";
     private static final String SEPARATOR = ": ";
 
+    /**
+     * The first line of a file that is older than the rules of {@link Validity}, and is published
+     * whole. It is never written, so the next run that stores samples in the file ends that.
+     */
+    private static final String UNVALIDATED = "# Unvalidated";
+
+    private boolean unvalidated;
     private final Map<String, String> conditions = new LinkedHashMap<>();
     private final List<Sample> samples = new ArrayList<>();
 
@@ -27,7 +35,9 @@ public final class Results {
     public static Results read(Path file) throws IOException {
         Results results = new Results();
         for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-            if (line.startsWith(HEADER)) {
+            if (line.equals(UNVALIDATED)) {
+                results.unvalidated = true;
+            } else if (line.startsWith(HEADER)) {
                 String[] parts = line.substring(HEADER.length()).split(SEPARATOR, 2);
                 results.conditions.put(parts[0], parts[1]);
             } else {
@@ -53,7 +63,36 @@ public final class Results {
     public void replace(String workload, String runConditions, List<Sample> measured) {
         samples.removeIf(sample -> sample.workload().equals(workload));
         samples.addAll(measured);
-        conditions.put(workload, runConditions);
+        if (measured.isEmpty()) {
+            conditions.remove(workload);
+        } else {
+            conditions.put(workload, runConditions);
+        }
+        unvalidated = false;
+    }
+
+    boolean isUnvalidated() {
+        return unvalidated;
+    }
+
+    List<String> workloads() {
+        return List.copyOf(conditions.keySet());
+    }
+
+    /** A copy with the samples of the accepted workloads and contenders. */
+    Results filter(BiPredicate<String, Contender> accepted) {
+        Results copy = new Results();
+        conditions.forEach(
+                (workload, text) -> {
+                    List<Sample> kept = new ArrayList<>(of(workload));
+                    for (Contender contender : Contender.values()) {
+                        if (!accepted.test(workload, contender)) {
+                            kept.removeIf(sample -> sample.contender() == contender);
+                        }
+                    }
+                    copy.replace(workload, text, kept);
+                });
+        return copy;
     }
 
     public boolean has(String workload, Contender contender) {
@@ -86,12 +125,19 @@ public final class Results {
                 .orElse(0);
     }
 
+    List<Double> values(String workload, String figure, Contender contender) {
+        return of(workload).stream()
+                .filter(one -> one.figure().equals(figure) && one.contender() == contender)
+                .map(Sample::value)
+                .toList();
+    }
+
     Optional<Summary> summary(String workload, String figure, Contender contender) {
-        return Summary.of(
-                of(workload).stream()
-                        .filter(one -> one.figure().equals(figure) && one.contender() == contender)
-                        .map(Sample::value)
-                        .toList());
+        return Summary.of(values(workload, figure, contender));
+    }
+
+    Optional<Double> median(String workload, String figure, Contender contender) {
+        return summary(workload, figure, contender).map(Summary::median);
     }
 
     /** Those of the rows that have a sample. */

@@ -14,8 +14,14 @@ public record Sample(String workload, String figure, Contender contender, double
     /** The figure for the percentage of the machine's CPU time that the hypervisor took. */
     public static final String STEAL = "steal";
 
-    /** The figure that is 1 if a contender did not become steady in any round. */
+    /** The figure that is 1 if a contender did not become steady in its warm-up. */
     public static final String COLD = "cold";
+
+    /** The figure for the percentage of a fixed offered rate that the contender has handled. */
+    public static final String ACHIEVED = "achieved";
+
+    /** The figure for the brokers' CPU time per unit of work. */
+    public static final String CPU = "cpu";
 
     /** The figure for a round's rate, divided by that of a bare log right after it. */
     public static final String OF_BARE_LOG = "bare";

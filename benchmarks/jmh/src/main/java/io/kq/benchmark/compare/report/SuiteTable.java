@@ -8,4 +8,5 @@ import java.util.List;
  * @param name is part of its samples' file name, and of the mark that says where it goes
  * @param besideKafka false if kq runs alone
  */
-public record SuiteTable(String name, String title, List<Row> rows, boolean besideKafka) {}
+public record SuiteTable(
+        String name, String title, List<Row> rows, boolean besideKafka, Validity validity) {}

@@ -116,6 +116,9 @@ public final class Tables {
         if (outcome.ratio(KQ).isEmpty()) {
             return ABSENT;
         }
+        if (outcome.isEqual()) {
+            return "equal";
+        }
         String leader = outcome.isBehind() ? "**" + reference + "**" : "kq";
         return outcome.rangesOverlap() ? leader + ", ranges overlap" : leader;
     }
