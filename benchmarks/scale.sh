@@ -4,7 +4,7 @@
 #   benchmarks/scale.sh [--quick] [--parts PART,...] [--no-build] [--report]
 #
 #   --quick      small sizes and short measurements; prints the figures and stores nothing
-#   --parts      some of brokers, quorum, groups and connections (default: all)
+#   --parts      some of brokers, recovery, quorum, groups and connections (default: all)
 #   --no-build   measure the existing build
 #   --report     only update the tables and plots from benchmarks/results/scale-PART.txt
 #
@@ -14,7 +14,7 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 scripts=$root/benchmarks/scale
 document=$root/docs/measurements/scale.md
-readonly ALL_PARTS=(brokers quorum groups connections)
+readonly ALL_PARTS=(brokers recovery quorum groups connections)
 
 refuse() { # refuse CAUSE NEXT_STEP
   printf 'error: %s\n  next: %s\n' "$1" "$2" >&2

@@ -8,21 +8,15 @@ root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
 part=brokers
 # shellcheck source=nodes.bash
 . "$root/benchmarks/scale/nodes.bash"
+# shellcheck source=workloads.bash
+. "$root/benchmarks/scale/workloads.bash"
 
-sizes=(3 10 30) settle_seconds=8 idle_seconds=10 load_seconds=3 acked_min=1000
+sizes=(3 10 30) settle_seconds=8 idle_seconds=10 load_seconds=3
 if [[ $quick ]]; then sizes=(3 6) settle_seconds=1 idle_seconds=2 load_seconds=1 acked_min=100; fi
-readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3 PROTOCOLS=(kafka grpc)
+readonly PARTITIONS_PER_BROKER=30 STARTS_AT_ONCE=3
 export KQ_HEAP_OPTS='-Xms64m -Xmx256m'
 # Thirty cold JVMs on two CPUs stall each other for seconds. A killed broker is still fenced at once, by its closed port.
 node_settings=(broker.session.timeout=15s replica.lag.time.max=30s)
-
-tests=$root/system-tests/target
-kafka_jar=$tests/kafka/kafka-clients-$(sed -n 's|.*<kafka.version>\(.*\)</kafka.version>.*|\1|p' "$root/pom.xml").jar
-[[ -f $kafka_jar && -d $tests/test-classes ]] || fail "the workloads are not built" "benchmarks/scale.sh --parts brokers"
-checker=("${java[@]}" -Xmx512m -XX:+UseSerialGC -cp
-  "$tests/classes:$(sed "s|@lib@|$home/lib|g" "$home/lib/cli.classpath"):$tests/test-classes:$kafka_jar")
-
-figure() { printf '%s\t%s\t%s\t%s\n' "$1" "${#pids[@]}" "$2" "$3" | record; } # figure NAME VALUE UNIT
 
 # A new topic for each size keeps the replicas per broker constant, and leaves the balancer nothing to move.
 grow_to() { # grow_to SIZE
@@ -35,11 +29,6 @@ grow_to() { # grow_to SIZE
   done
   "$kq" topics --create --topic "idle-$1" --partitions "$partitions" --replication-factor 3 > /dev/null
   await_healthy
-}
-
-cpu_ticks() { # of each node, one a line
-  local pid
-  for pid in "${pids[@]}"; do cat "/proc/$pid/stat"; done | awk '{ print $14 + $15 }'
 }
 
 footprints() { # of each node, one a line: threads, resident KiB, established TCP connections
@@ -74,41 +63,6 @@ measure_idle() {
       END { report("voter"); report("broker") }' | record
 }
 
-declare -A commands answers # file descriptors of the workloads, by protocol
-answer=''
-
-start_workloads() { # broker N is the preferred leader of partition N of both topics
-  local protocol main fd id size=${#pids[@]} assignment=''
-  for ((id = 0; id < size; id++)); do assignment+="${assignment:+:}$id,$(((id + 1) % size)),$(((id + 2) % size))"; done
-  for protocol in "${PROTOCOLS[@]}"; do
-    main=(io.kq.system.driver.DriverMain)
-    if [[ $protocol == kafka ]]; then main=(io.kq.system.faults.KafkaDriverMain cooperative); fi
-    mkfifo "$work/$protocol.commands" "$work/$protocol.answers"
-    "${checker[@]}" "${main[@]}" "$logs/$protocol-history.jsonl" "$(address 0),$(address 1)" \
-      --topic "$protocol" --assign "$assignment" --acks all,all --pause 1000 \
-      < "$work/$protocol.commands" > "$work/$protocol.answers" 2> "$logs/$protocol-workload.log" &
-    exec {fd}> "$work/$protocol.commands"
-    commands[$protocol]=$fd
-    exec {fd}< "$work/$protocol.answers"
-    answers[$protocol]=$fd
-    await_answer "$protocol" start
-    # Every broker loads Kafka's classes for its first Kafka client, which needs the CPUs more than the other workload does.
-    echo 'writes 100' >&"${commands[$protocol]}"
-    await_answer "$protocol" 'writes 100'
-  done
-}
-
-await_answer() { # await_answer PROTOCOL COMMAND: leaves it in $answer
-  read -r -t 120 answer <&"${answers[$1]}" || answer='no answer'
-  [[ $answer != no* && $answer != error* ]] || fail "the $1 workload failed at '$2': $answer" "see the logs in $logs"
-}
-
-ask() { # ask WORD...: both workloads; see io.kq.system.driver.Commands
-  local protocol
-  for protocol in "${PROTOCOLS[@]}"; do echo "$*" >&"${commands[$protocol]}"; done
-  for protocol in "${PROTOCOLS[@]}"; do await_answer "$protocol" "$*"; done
-}
-
 kill_and_restart() { # kill_and_restart ID
   say "killing broker $1"
   ask fault "$1" "kill -9 of broker $1"
@@ -125,23 +79,13 @@ kill_and_restart() { # kill_and_restart ID
   sleep "$load_seconds"
 }
 
-check_history() { # check_history PROTOCOL
-  local verdict=$logs/$1-verdict.txt
-  "${checker[@]}" io.kq.system.check.CheckMain "$logs/$1-history.jsonl" --acked-min "$acked_min" > "$verdict" ||
-    fail "the $1 history fails the check: $(cat "$verdict")" "see the history and the logs in $logs"
-  figure "$1_acknowledged" "$(sed -n 's/.*acknowledged writes: \([0-9]*\) acks=all.*/\1/p' "$verdict")" count
-  figure "$1_failed" "$(($(sed -n 's/.*; \([0-9]*\) failed, \([0-9]*\) unknown.*/\1 + \2/p' "$verdict")))" count
-  figure "$1_violations" "$(grep -c '^broken' "$verdict" || true)" count
-  figure "$1_write_gap" "$(sed -n 's/^gap .* affected=\([0-9.]*\) others=\([0-9.]*\).*/\1\n\2/p' "$verdict" | sort -n | tail -n 1)" s
-}
-
 for size in "${sizes[@]}"; do
   grow_to "$size"
   measure_idle
 done
 
 say "starting the workloads"
-start_workloads
+start_workloads "$size"
 ask commits 60
 kill_and_restart $((size - 1))
 kill_and_restart $((size / 2))
@@ -154,5 +98,5 @@ kill_and_restart "$answer"
 ask commits 60
 say "reading everything back"
 ask final
-for protocol in "${PROTOCOLS[@]}"; do check_history "$protocol"; done
+for protocol in "${protocols[@]}"; do check_history "$protocol"; done
 store_results "heap 256 MiB, ${node_settings[*]}"

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Sourced by the parts that run real nodes: options, a cluster on loopback, and the result file. Needs `root` and `part`.
+# Sourced by the parts that run real nodes: options, a cluster on loopback, and the result file. Needs `root` and `part`,
+# and `nodes_max` for more than 30 nodes.
 : "${root:?}" "${part:?}"
 
 say() { printf '%s %s\n' "$(date +%T)" "$*" >&2; }
@@ -37,11 +38,17 @@ mkdir -p "$logs"
 pids=()          # by node id
 node_settings=() # KEY=VALUE, for every node
 voters=3
+timeout_seconds=60
 
-cleanup() {
+stop_processes() {
   local pid
   for pid in $(jobs -p); do kill -9 "$pid" 2> /dev/null || true; done
   wait 2> /dev/null || true
+  pids=()
+}
+
+cleanup() {
+  stop_processes
   rm -rf "$work"
 }
 trap cleanup EXIT
@@ -51,7 +58,7 @@ trap 'exit 143' TERM
 free_ports() { # free_ports COUNT: the first of so many unused ports, below the ephemeral range
   local used base port hex
   used=$(cat /proc/net/tcp* | awk '{ sub(/.*:/, "", $2); print $2 }' | sort -u)
-  for base in $(shuf -i 15000-31000 -n 100); do
+  for base in $(shuf -i 15000-$((32000 - $1)) -n 100); do
     for ((port = base; port < base + $1; port++)); do
       printf -v hex %04X "$port"
       [[ $used != *$hex* ]] || continue 2
@@ -61,18 +68,23 @@ free_ports() { # free_ports COUNT: the first of so many unused ports, below the 
   done
   fail "found no $1 free ports in a row" "stop other servers on this machine"
 }
-first_port=$(free_ports 120)
+first_port=$(free_ports $((4 * ${nodes_max:-30})))
 address() { echo "127.0.0.1:$((first_port + 4 * $1 + ${2:-0}))"; } # address NODE [LISTENER]
 KQ_BOOTSTRAP_SERVER=$(address 0)
 export KQ_BOOTSTRAP_SERVER
 
-start_nodes() { # start_nodes ID...: returns when all are ready
-  local id voter peers=''
+configure_node() { # configure_node ID
+  local voter peers=''
   for ((voter = 0; voter < voters; voter++)); do peers+="${peers:+,}$voter@$(address "$voter" 2)"; done
+  printf '%s\n' "node.id=$1" "data.dirs=$work/data/$1" "listeners=$(address "$1")" \
+    "metadata.listener=$(address "$1" 1)" "node.listener=$(address "$1" 2)" "admin.listener=$(address "$1" 3)" \
+    "metadata.peers=$peers" "${node_settings[@]}" > "$work/$1.properties"
+}
+
+start_nodes() { # start_nodes ID...: a process for each; returns when all are ready
+  local id
   for id in "$@"; do
-    printf '%s\n' "node.id=$id" "data.dirs=$work/data/$id" "listeners=$(address "$id")" \
-      "metadata.listener=$(address "$id" 1)" "node.listener=$(address "$id" 2)" "admin.listener=$(address "$id" 3)" \
-      "metadata.peers=$peers" "${node_settings[@]}" > "$work/$id.properties"
+    configure_node "$id"
     : > "$work/$id.out"
     "$kq" server start --config "$work/$id.properties" >> "$work/$id.out" 2>> "$logs/node-$id.log" < /dev/null &
     pids[id]=$!
@@ -81,7 +93,7 @@ start_nodes() { # start_nodes ID...: returns when all are ready
 }
 
 await_ready() { # await_ready ID
-  local deadline=$((SECONDS + 60))
+  local deadline=$((SECONDS + timeout_seconds))
   until grep -q ' ready ' "$work/$1.out"; do
     if ((SECONDS > deadline)) || ! kill -0 "${pids[$1]}" 2> /dev/null; then fail "node $1 did not start" "see $logs/node-$1.log"; fi
     sleep 0.2
@@ -89,7 +101,7 @@ await_ready() { # await_ready ID
 }
 
 await_healthy() {
-  local deadline=$((SECONDS + 60))
+  local deadline=$((SECONDS + timeout_seconds))
   until "$kq" cluster health > "$work/health" 2>&1; do
     ((SECONDS <= deadline)) || fail "the cluster is not healthy: $(head -n 5 "$work/health")" "see the logs in $logs"
     sleep 1
@@ -101,6 +113,11 @@ kill_node() { # kill_node ID
   wait "${pids[$1]}" 2> /dev/null || true
 }
 
+cpu_ticks() { # of each node, one a line
+  local pid
+  for pid in "${pids[@]}"; do cat "/proc/$pid/stat"; done | awk '{ print $14 + $15 }'
+}
+
 node_pids() { (IFS=, && echo "${pids[*]}"); }
 
 run_clients() { # run_clients CLASS ARGUMENT...: its output is figures
@@ -110,6 +127,7 @@ run_clients() { # run_clients CLASS ARGUMENT...: its output is figures
 }
 
 record() { tee -a "$work/figures"; }
+figure() { printf '%s\t%s\t%s\t%s\n' "$1" "${#pids[@]}" "$2" "$3" | record; } # figure NAME VALUE UNIT
 
 store_results() { # store_results SETTINGS
   local version archive=no

@@ -7,10 +7,13 @@ import io.kq.system.harness.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tables of {@code benchmarks/scale.sh} say what its results say. */
@@ -43,8 +46,17 @@ class ScaleTableIT {
         assertThat(ran.out()).isEmpty();
     }
 
+    static List<String> measuredParts() throws IOException {
+        try (Stream<Path> files = Files.list(ROOT.resolve("benchmarks/results"))) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches("scale-.*\\.txt"))
+                    .map(name -> name.replaceAll("^scale-|\\.txt$", ""))
+                    .toList();
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"brokers", "quorum", "groups", "connections"})
+    @MethodSource("measuredParts")
     void pageShowsTheStoredResults(String part) throws IOException {
         Path results = ROOT.resolve("benchmarks/results/scale-" + part + ".txt");
         Ran ran = table(part, SCRIPTS.resolve("rows.txt"), results);
