@@ -189,14 +189,23 @@ public final class ConfigAdmin {
     /**
      * Returns the edits that set {@code values} and delete every other config. They do not depend
      * on the current configs, so the replacement is atomic.
+     *
+     * <p>Safeguards that an upgraded cluster must opt in to are kept, as is a topic's hold on jobs.
+     * Kafka's tools do not know them, so leaving them out is not a decision to turn them off.
      */
     public static List<ConfigEdit> replacement(ConfigResource.Type type, List<ConfigEdit> values) {
         Set<String> named = values.stream().map(ConfigEdit::name).collect(Collectors.toSet());
         Stream<String> changeable =
                 switch (type) {
-                    case TOPIC -> Arrays.stream(TopicConfig.values()).map(TopicConfig::key);
+                    case TOPIC ->
+                            Arrays.stream(TopicConfig.values())
+                                    .filter(config -> config != TopicConfig.SHARE_RETENTION_HOLD_MS)
+                                    .map(TopicConfig::key);
                     case GROUP -> Arrays.stream(GroupConfig.values()).map(GroupConfig::key);
-                    case BROKER -> KeyCatalog.LIVE.stream().map(ConfigKey::name);
+                    case BROKER ->
+                            KeyCatalog.LIVE.stream()
+                                    .filter(key -> key.defaultChange().isEmpty())
+                                    .map(ConfigKey::name);
                 };
         return Stream.concat(
                         values.stream(),
