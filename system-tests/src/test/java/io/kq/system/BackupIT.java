@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -138,6 +139,32 @@ class BackupIT {
             restore(node, "running");
             cluster.startInJvmExcept();
             assertThat(work("jobs", 3)).containsExactly("4", "5", "6");
+        }
+    }
+
+    @Test
+    void jobThatIsNewerThanTheBackupOutlivesItsRetention() throws IOException {
+        Map<String, String> settings = Map.of("log.retention.check.interval.ms", "100");
+        try (Cluster cluster = Cluster.prepare(directory.resolve("cluster"), 1, settings)) {
+            cluster.startDeadNodes();
+            shell = Shell.in(directory).against(cluster).embeddingCommands();
+            ok("kq topics --create --topic jobs --partitions 1");
+            backUp(cluster, "before-the-job");
+            ok("echo reminder | kq produce --topic jobs --delay 1s");
+            NodeProcess node = cluster.node(0);
+            node.close();
+            delete(node.dataDirectory().resolve("raft"));
+            restore(node, "before-the-job");
+            cluster.startInJvmExcept();
+
+            ok("kq configs --alter --topic jobs --add-config retention.ms=100");
+            String describe = "kq topics --describe --topic jobs";
+            eventually("the hold", () -> shell.run(describe).out().contains("unclaimed_jobs"));
+
+            ok(
+                    "kq configs --alter --entity-type groups --entity-name workers"
+                            + " --add-config share.delivery.delay.ms=0");
+            assertThat(work("jobs", 1)).containsExactly("reminder");
         }
     }
 

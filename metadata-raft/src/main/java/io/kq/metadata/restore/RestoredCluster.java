@@ -128,6 +128,14 @@ public final class RestoredCluster {
         return (long) laterEpoch - earlierEpoch > EPOCHS_LEFT_OUT / 2;
     }
 
+    /**
+     * Returns an epoch that separates a partition's epochs before the last restore from those after
+     * it. It is negative if the partition was never restored.
+     */
+    public static int lastEpochBeforeRestore(int currentEpoch) {
+        return currentEpoch - EPOCHS_LEFT_OUT / 2;
+    }
+
     /** For the voter that begins it. */
     public FirstState firstState() {
         return new FirstState(metadata(), shards());

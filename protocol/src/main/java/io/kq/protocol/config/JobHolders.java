@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * configs. A topic never loses it, so a leader with stale metadata cannot miss a hold.
  *
  * @param origin identifies the topic and cluster that recorded it, so that a copy can be recognized
- * @param holdMillis the longest hold that has applied there
+ * @param holdMillis the longest hold that has applied there, or -1 if holds were always off
  * @param groups the share groups with delays that read the topic
  * @param released by partition, how far an operator has given up the jobs that no group claims
  * @param skipped see {@link #skippedEnd}
@@ -74,9 +74,13 @@ public record JobHolders(
         skipped = Collections.unmodifiableMap(new TreeMap<>(skipped));
     }
 
+    public JobHolders withGroups(List<String> ids) {
+        return new JobHolders(origin, holdMillis, ids, released, skipped, strict, copied);
+    }
+
     /**
-     * A group without delays may have started behind unclaimed jobs before this offset. Its
-     * position does not show that once it has been restored or mirrored.
+     * A group may have started behind unclaimed jobs before this offset. Its position does not show
+     * that once it has been restored or mirrored.
      */
     public long skippedEnd(int partition) {
         return skipped.getOrDefault(partition % SKIPS_MAX, 0L);
@@ -115,7 +119,7 @@ public record JobHolders(
         require(
                 parts.length >= 2
                         && parts[0].matches(ORIGIN + "[\\w@-]+")
-                        && parts[1].matches(HOLD + "\\d+"));
+                        && parts[1].matches(HOLD + "(-1|\\d+)"));
         List<String> groups = new ArrayList<>();
         Map<Integer, Release> released = new TreeMap<>();
         Map<Integer, Long> skipped = new TreeMap<>();

@@ -116,7 +116,9 @@ public final class ShareGroupKeys {
                                 + " records after them. Compaction waits as long. After that, and"
                                 + " at `retention.bytes`, the jobs become dead letters. Where that"
                                 + " is not possible, see `group.share.retention.strict.enable`."
-                                + " With -1 they are removed like other records.")
+                                + " With -1 they are removed like other records. For a topic that"
+                                + " has recorded jobs strictly, -1 counts only if it is set for all"
+                                + " brokers with `kq configs`.")
                     .defaultSince(
                             FeatureLevel.METADATA_0_5,
                             Long.toString(QueueHolds.DEFAULT_MILLIS),

@@ -72,7 +72,7 @@ final class RollbackGuard {
         this.saved =
                 savedPositions.stream()
                         .max(Comparator.comparingLong(SeenMetadata::sequence))
-                        .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), false));
+                        .orElse(new SeenMetadata(0, Optional.empty(), Set.of(), Set.of(), false));
     }
 
     boolean hasRefused() {
@@ -114,7 +114,7 @@ final class RollbackGuard {
      * position.
      */
     private static boolean isDifferentHistory(MetadataDelta delta) {
-        SeenMetadata before = SeenMetadata.of(delta.before().cluster(), Set.of());
+        SeenMetadata before = SeenMetadata.of(delta.before(), Set.of());
         // Without controller terms, the evidence is a restarted voter whose new registration is in
         // a batch that this node had already passed.
         return before.in(delta.after().cluster()) == Verdict.LOST
@@ -140,6 +140,9 @@ final class RollbackGuard {
         Optional<String> lost = evidenceOfLoss(image);
         if (lost.isPresent() && !disks.allowsRollback()) {
             refuse(lost.get());
+        }
+        if (lost.isPresent()) {
+            checkHolds(image);
         }
         hosted.values().forEach(here -> here.log().ifPresent(log -> checkEpoch(log, image)));
         if (refused) {
@@ -202,6 +205,23 @@ final class RollbackGuard {
         }
     }
 
+    /**
+     * Refuses if a topic has lost the record of its scheduled jobs. There is no override: retention
+     * would delete them unseen, whereas a restored cluster searches its older records first.
+     */
+    private void checkHolds(MetadataImage image) {
+        savedPositions.stream()
+                .flatMap(seen -> seen.lostHoldsIn(image))
+                .findFirst()
+                .ifPresent(
+                        topic ->
+                                refuse(
+                                        "topic '"
+                                                + topic.name()
+                                                + "' has scheduled jobs, but the quorum has lost"
+                                                + " their hold on retention"));
+    }
+
     /** Whether the metadata has removed this log, which it does not assign to this node. */
     boolean explains(TopicIdPartition stray) {
         return shutdownRecorded || accountedFor.contains(stray);
@@ -232,7 +252,7 @@ final class RollbackGuard {
         }
         saving = image;
         saveInProgress = true;
-        SeenMetadata seen = SeenMetadata.of(image.cluster(), replicas.get());
+        SeenMetadata seen = SeenMetadata.of(image, replicas.get());
         background.execute(() -> save(seen));
     }
 
@@ -268,7 +288,7 @@ final class RollbackGuard {
     /** Saves for the last time, after the loop has ended. Blocking. */
     void close(MetadataImage image, Set<TopicIdPartition> replicas) {
         if (admitted) {
-            saveFinal(SeenMetadata.of(image.cluster(), replicas));
+            saveFinal(SeenMetadata.of(image, replicas));
         }
     }
 }

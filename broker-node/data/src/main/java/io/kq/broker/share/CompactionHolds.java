@@ -4,12 +4,14 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.kq.broker.partition.Hold;
+import io.kq.broker.partition.core.share.Preview;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.HoldingGroups.Readers;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.log.PartitionLog;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -18,6 +20,7 @@ import io.kq.runtime.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntToLongFunction;
 
 /**
  * Stops the compaction of one replica at its first unfinished job: a record that a share group with
@@ -28,6 +31,9 @@ import java.util.concurrent.CompletableFuture;
  * next lookup. An instance serves one leader epoch. Any thread may call it.
  */
 final class CompactionHolds {
+
+    /** The offsets at which unclaimed jobs may be. */
+    private record Span(long start, long end) {}
 
     private final PartitionLog log;
     private final HoldingGroups groups;
@@ -54,12 +60,12 @@ final class CompactionHolds {
         this.clock = host.environment().clock();
         this.unclaimed =
                 new UnclaimedJobs(
-                        request ->
-                                completedFuture(request)
-                                        .thenApplyAsync(
-                                                at -> LogPreviews.readLocal(log, committedEnd, at),
-                                                host.disk()),
+                        request -> completedFuture(request).thenApplyAsync(this::read, host.disk()),
                         host.environment());
+    }
+
+    private Preview read(Preview.Request request) {
+        return LogPreviews.readLocal(log, committedEnd, request, groups.rules("").image());
     }
 
     /**
@@ -74,7 +80,8 @@ final class CompactionHolds {
      * Returns the holds from the latest completed lookup, and starts another if none is running.
      * May block on the disk.
      */
-    synchronized List<Hold> holds(TopicImage topic, HoldPolicy policy, long highWatermark) {
+    synchronized List<Hold> holds(
+            TopicImage topic, MetadataImage image, HoldPolicy policy, long highWatermark) {
         // A lookup under a weaker policy has not looked for unclaimed jobs.
         boolean outdated = policy.strict() && !lookupIsStrict;
         if (outdated && !lookup.isDone()) {
@@ -85,15 +92,14 @@ final class CompactionHolds {
             lookupIsStrict = policy.strict();
             known = before;
             committedEnd = highWatermark;
-            long releasedEnd = releasedEnd(topic, policy);
+            Span span = spanToSearch(topic, image, policy);
             lookup =
                     groups.readersOf(log.partition(), policy)
                             .thenCompose(
                                     readers ->
                                             ask(
                                                     readers,
-                                                    firstUnclaimed(
-                                                            topic, readers, policy, releasedEnd)))
+                                                    firstUnclaimed(topic, readers, policy, span)))
                             .exceptionally(
                                     Bugs.orElse(
                                             "Failed to find the queues of a partition", before));
@@ -108,14 +114,15 @@ final class CompactionHolds {
                 .toList();
     }
 
-    private long releasedEnd(TopicImage topic, HoldPolicy policy) {
+    private Span spanToSearch(TopicImage topic, MetadataImage image, HoldPolicy policy) {
+        int partition = log.partition().partition();
+        IntToLongFunction endOfEpoch = epoch -> log.endOffsetForEpoch(epoch).endOffset();
         try {
-            return policy.releasedEnd(
-                    topic,
-                    log.partition().partition(),
-                    epoch -> log.endOffsetForEpoch(epoch).endOffset());
+            return new Span(
+                    policy.releasedEnd(topic, partition, endOfEpoch),
+                    policy.searchEnd(topic, image, partition, endOfEpoch));
         } catch (RejectedException unreadable) {
-            return 0;
+            return new Span(0, Long.MAX_VALUE);
         }
     }
 
@@ -137,14 +144,12 @@ final class CompactionHolds {
     }
 
     private CompletableFuture<Long> firstUnclaimed(
-            TopicImage topic, Readers readers, HoldPolicy policy, long releasedEnd) {
+            TopicImage topic, Readers readers, HoldPolicy policy, Span span) {
         if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(0L);
         }
-        return policy.mayHaveUnclaimed(topic, readers.lookup().image())
-                ? unclaimed.firstOffset(
-                        releasedEnd, readers.unclaimedEnd(committedEnd), UnclaimedJobs.Scope.ALL)
-                : completedFuture(Hold.NO_RECORD);
+        long end = readers.unclaimedEnd(Math.min(committedEnd, span.end()));
+        return unclaimed.firstOffset(span.start(), end, UnclaimedJobs.Scope.ALL);
     }
 
     private CompletableFuture<Long> firstUnfinished(Group group) {

@@ -1,19 +1,19 @@
 package io.kq.broker.share;
 
-import com.google.re2j.Pattern;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.TierFact;
+import io.kq.metadata.restore.RestoredCluster;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
-import io.kq.protocol.mirror.MirrorSelection;
 import io.kq.protocol.mirror.MirroredTopic;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
-import java.util.function.Predicate;
 
 /**
  * Decides how long one topic keeps jobs that retention or compaction would otherwise delete. Pure.
@@ -26,7 +26,8 @@ import java.util.function.Predicate;
  * @param millis how long a job is kept after its retention has ended, or {@link QueueHolds#OFF}
  * @param strict whether a job is kept even beyond {@code millis} and the topic's size limit, unless
  *     it is copied to a dead-letter topic. That applies if the cluster has {@link
- *     JobHoldSettings#STRICT} enabled, or if the holders config says so.
+ *     JobHoldSettings#STRICT} enabled, or if the holders config says so. Otherwise an unclaimed job
+ *     is kept for only {@link UnclaimedJobs#WORKER_WAIT} after its delivery time.
  * @param stored the parsed holders config, if the topic has one
  * @param inherited whether a restore or mirror copied the holders config from another topic, and
  *     this cluster has not rewritten it yet. After the rewrite, only {@link JobHolders#copied}
@@ -55,13 +56,18 @@ public record HoldPolicy(
         Optional<JobHolders> stored = JobHolders.parse(storedText(topic));
         boolean inherited =
                 stored.filter(one -> !one.origin().equals(origin(topic, image))).isPresent();
-        Optional<JobHolders> copied = stored.filter(one -> inherited || one.copied());
+        // A node whose own settings lack the hold must not delete what the others keep.
+        boolean offOnThisNode =
+                setting == QueueHolds.OFF
+                        && !image.brokerConfigs()
+                                .of(BrokerConfigChanged.ALL)
+                                .containsKey(QueueHolds.SETTING);
+        long recorded =
+                stored.filter(one -> inherited || one.copied() || (one.strict() && offOnThisNode))
+                        .map(JobHolders::holdMillis)
+                        .orElse(QueueHolds.OFF);
         long own = TopicConfig.SHARE_RETENTION_HOLD_MS.number(topic.configs());
-        long millis =
-                own != AS_NODE
-                        ? own
-                        : Math.max(
-                                setting, copied.map(JobHolders::holdMillis).orElse(QueueHolds.OFF));
+        long millis = own != AS_NODE ? own : Math.max(setting, recorded);
         return new HoldPolicy(
                 millis,
                 millis != QueueHolds.OFF
@@ -84,43 +90,48 @@ public record HoldPolicy(
     }
 
     /**
-     * Whether the topic has no holders config but may have jobs, so that its records must be read
-     * to find them. Appends are checked for jobs, except those from before an upgraded cluster
-     * enabled {@link JobHoldSettings#STRICT}, and those by a mirror or a restore.
+     * Whether a strict policy may have to search some of the partition's records. Never blocks, and
+     * errs towards true.
      */
-    boolean needsSearch(TopicImage topic, MetadataImage image) {
-        return strict
-                && stored.isEmpty()
-                && (!JobHoldSettings.isStrictByDefault(image)
-                        || topic.mirror().isPresent()
-                        || image.tiers().restored().containsKey(topic.id()));
+    boolean needsSearch(TopicImage topic, MetadataImage image, int partition) {
+        return searchEnd(topic, image, partition, epoch -> Long.MAX_VALUE) > 0;
     }
 
     /**
-     * Like {@link #needsSearch(TopicImage, MetadataImage)}, for the records of one partition from
-     * an offset on. A copy needs no search once its copied records are gone.
+     * Returns the offset before which a strict policy removes no record without searching it for a
+     * delivery time. Later records are known to be no jobs: a leader checked each at its append,
+     * and would have written the holders config. That proves nothing about records that were
+     * appended in another topic or cluster, or under metadata that a restore has since replaced.
+     *
+     * @param endOfEpoch returns the end offset of a leader epoch in the log; may block
      */
-    boolean needsSearch(TopicImage topic, MetadataImage image, int partition, long fromOffset) {
-        return needsSearch(topic, image)
-                && (!JobHoldSettings.isStrictByDefault(image)
-                        || fromOffset < copiedEnd(topic, image, partition));
-    }
-
-    /** The end of the records that a mirror or a restore has put into the partition. */
-    private static long copiedEnd(TopicImage topic, MetadataImage image, int partition) {
-        if (topic.isReadOnly()) {
+    long searchEnd(
+            TopicImage topic, MetadataImage image, int partition, IntToLongFunction endOfEpoch) {
+        if (!strict) {
+            return 0;
+        }
+        if (stored.isPresent() || topic.isReadOnly() || !JobHoldSettings.isStrictByDefault(image)) {
             return Long.MAX_VALUE;
         }
+
         List<Long> cutover = topic.mirror().map(MirroredTopic::cutoverOffsets).orElse(List.of());
+        long mirroredEnd = partition < cutover.size() ? cutover.get(partition) : 0;
         TierFact.Restored restored = image.tiers().restored().get(topic.id());
-        return Math.max(
-                partition < cutover.size() ? cutover.get(partition) : 0,
-                restored == null ? 0 : restored.endOffset(partition));
+        long restoredEnd = restored == null ? 0 : restored.endOffset(partition);
+        int formerEpoch =
+                RestoredCluster.lastEpochBeforeRestore(
+                        topic.partitions().get(partition).leaderEpoch());
+        long formerClusterEnd = formerEpoch < 0 ? 0 : endOfEpoch.applyAsLong(formerEpoch);
+        return Math.max(formerClusterEnd, Math.max(mirroredEnd, restoredEnd));
     }
 
-    /** Whether every unclaimed job must be found and kept. */
-    boolean mayHaveUnclaimed(TopicImage topic, MetadataImage image) {
-        return (stored.isPresent() || needsSearch(topic, image)) && keepsUnclaimed(topic, image);
+    /** Like the other {@link #searchEnd}, in a leader's log. May block. */
+    long searchEnd(TopicImage topic, MetadataImage image, PartitionLeader leader) {
+        return searchEnd(topic, image, leader.partition().partition(), epochEndsOf(leader));
+    }
+
+    private static IntToLongFunction epochEndsOf(PartitionLeader leader) {
+        return epoch -> leader.reads().endOfEpoch(epoch).endOffset();
     }
 
     /** The share groups that the topic names as its holders. */
@@ -129,8 +140,8 @@ public record HoldPolicy(
     }
 
     /**
-     * The offset before which a group without delays started past unclaimed jobs and so will never
-     * deliver them, or 0.
+     * The offset before which a group started past unclaimed jobs and so will never deliver them,
+     * or 0.
      */
     long skippedEnd(int partition) {
         return stored.map(one -> one.skippedEnd(partition)).orElse(0L);
@@ -161,50 +172,27 @@ public record HoldPolicy(
     long releasedEnd(TopicImage topic, PartitionLeader leader) {
         return Math.max(
                 leader.reads().logStartOffset(),
-                releasedEnd(
-                        topic,
-                        leader.partition().partition(),
-                        epoch -> leader.reads().endOfEpoch(epoch).endOffset()));
-    }
-
-    /**
-     * Whether unclaimed jobs are kept without a time limit. Otherwise they are kept for only {@link
-     * UnclaimedJobs#WORKER_WAIT} after their delivery time, to give a group time to start. An
-     * operator cannot release jobs on a read-only mirrored topic, so it does not keep those of
-     * groups that its mirror does not copy.
-     */
-    boolean keepsUnclaimed(TopicImage topic, MetadataImage image) {
-        return strict
-                && !QueueHolds.hasDeadLetters(topic)
-                && (!topic.isReadOnly() || groups().isEmpty() || mirrorsAnyGroup(topic, image));
-    }
-
-    private boolean mirrorsAnyGroup(TopicImage topic, MetadataImage image) {
-        return topic.mirror()
-                .flatMap(copy -> image.mirrors().link(copy.mirror()))
-                .filter(link -> groups().stream().anyMatch(id -> selects(link.selection(), id)))
-                .isPresent();
-    }
-
-    private static boolean selects(MirrorSelection selection, String groupId) {
-        Predicate<String> matches = pattern -> Pattern.matches(pattern, groupId);
-        return (selection.groups().isEmpty() || selection.groups().stream().anyMatch(matches))
-                && selection.excludedGroups().stream().noneMatch(matches);
+                releasedEnd(topic, leader.partition().partition(), epochEndsOf(leader)));
     }
 
     /**
      * Whether a restored or mirrored topic keeps all its records because the share groups of its
-     * original do not exist here yet. Any record may be their job, because a group's own delay also
-     * applies to records without a delivery-time header.
+     * original do not read it yet. Any record may be their job, because a group's own delay also
+     * applies to records without a delivery-time header. A mirror can leave groups out, so its copy
+     * waits for each of them. A restored topic waits for any group, because it often has a new name
+     * and new readers.
+     *
+     * @param arrived the holding groups that read the topic here
      */
-    boolean awaitsGroups(TopicImage topic, MetadataImage image, long nowMillis) {
+    boolean awaitsGroups(
+            TopicImage topic, MetadataImage image, Collection<String> arrived, long nowMillis) {
         long copiedMillis =
                 Math.max(
                         Math.max(topic.createdAtMillis(), image.cluster().createdAtMillis()),
                         topic.mirror().map(MirroredTopic::sinceMillis).orElse(0L));
         return inherited
-                && !groups().isEmpty()
-                && (keepsUnclaimed(topic, image)
-                        || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
+                && !arrived.containsAll(groups())
+                && (arrived.isEmpty() || topic.mirror().isPresent())
+                && (strict || nowMillis - copiedMillis < UnclaimedJobs.WORKER_WAIT.toMillis());
     }
 }

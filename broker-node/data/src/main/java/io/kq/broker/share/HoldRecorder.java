@@ -2,8 +2,10 @@ package io.kq.broker.share;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.HoldingGroups.Lookup;
+import io.kq.broker.share.HoldingGroups.Readers;
 import io.kq.metadata.decision.MetadataOperation.AlterTopicConfigs;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Maintains the topic config {@code share.retention.holders} ({@link JobHolders}). It records that
@@ -43,6 +46,9 @@ final class HoldRecorder {
      * that.
      */
     private final Set<UUID> unrecorded = ConcurrentHashMap.newKeySet();
+
+    /** The groups for which each leader has completed {@link #recordEarlierSkips}. */
+    private final Map<PartitionLeader, List<String>> skipsRecorded = new ConcurrentHashMap<>();
 
     HoldRecorder(
             HoldingGroups groups,
@@ -104,7 +110,38 @@ final class HoldRecorder {
                 stored -> directory.configure(new AlterTopicConfigs(topic.name(), change, false)));
     }
 
+    /**
+     * Records, in the background, what a partition's groups skipped before its policy was strict.
+     * Only their snapshots show that, and a restore or mirror does not copy those.
+     */
+    void recordEarlierSkips(TopicImage topic, HoldPolicy policy, PartitionLeader leader) {
+        if (policy.strict()
+                && !topic.isReadOnly()
+                && !policy.groups().equals(skipsRecorded.getOrDefault(leader, List.of()))) {
+            inBackground(
+                    groups.readersOf(leader.log().partition(), policy)
+                            .thenCompose(readers -> recordSkipOf(readers, topic, policy, leader)));
+        }
+    }
+
+    private CompletableFuture<Void> recordSkipOf(
+            Readers readers, TopicImage topic, HoldPolicy policy, PartitionLeader leader) {
+        long end = readers.claimedFrom();
+        if (end == Long.MAX_VALUE || !readers.groups().stream().allMatch(Group::isCurrent)) {
+            return completedFuture(null);
+        }
+        int partition = leader.partition().partition();
+        long releasedEnd = policy.releasedEnd(topic, partition, epoch -> Long.MAX_VALUE);
+        long knownEnd = Math.max(policy.skippedEnd(partition), releasedEnd);
+        CompletableFuture<?> recorded =
+                end > Math.max(knownEnd, leader.reads().logStartOffset())
+                        ? recordSkip(topic, partition, end)
+                        : completedFuture(null);
+        return recorded.thenRun(() -> skipsRecorded.put(leader, policy.groups()));
+    }
+
     void recordAll() {
+        skipsRecorded.keySet().removeIf(leader -> !leader.isLeading());
         inBackground(groups.find().thenCompose(this::store));
     }
 
@@ -193,44 +230,52 @@ final class HoldRecorder {
     static Map<String, Optional<String>> changes(
             TopicImage topic, Lookup lookup, boolean scheduled, long setting, long nowMillis) {
         HoldPolicy policy = HoldPolicy.of(topic, lookup.image(), setting);
-        // A read-only mirrored topic takes its holders from the source cluster.
-        if (policy.millis() == QueueHolds.OFF || topic.isReadOnly()) {
+        // With its hold off, a topic still records its first job, because the hold can be turned on
+        // later. A read-only mirrored topic takes its holders from the source cluster.
+        boolean firstJob = scheduled && policy.stored().isEmpty();
+        if ((policy.millis() == QueueHolds.OFF && !firstJob) || topic.isReadOnly()) {
             return Map.of();
         }
         List<Group> holders =
                 lookup.holdersOf(topic.id()).stream()
                         .filter(group -> group.isCurrent() || policy.groups().contains(group.id()))
                         .toList();
-        if (holders.stream().noneMatch(Group::isCurrent)
-                && (!holders.isEmpty() || policy.awaitsGroups(topic, lookup.image(), nowMillis))) {
+        List<String> confirmed = holders.stream().filter(Group::isCurrent).map(Group::id).toList();
+        if (policy.awaitsGroups(topic, lookup.image(), confirmed, nowMillis)) {
+            List<String> all = Stream.concat(policy.groups().stream(), confirmed.stream()).toList();
+            return changeTo(policy.stored().orElseThrow().withGroups(all), topic);
+        }
+        if (confirmed.isEmpty()
+                && (!holders.isEmpty() || (!scheduled && policy.stored().isEmpty()))) {
             return Map.of();
         }
 
-        if (holders.isEmpty() && !scheduled && policy.stored().isEmpty()) {
-            return Map.of();
-        }
         // The recorded hold time never decreases. Otherwise nodes with different settings would
         // keep overwriting each other.
-        String value =
+        long holdMillis =
+                Math.max(
+                        policy.millis(),
+                        policy.stored().map(JobHolders::holdMillis).orElse(QueueHolds.OFF));
+        return changeTo(
                 new JobHolders(
-                                HoldPolicy.origin(topic, lookup.image()),
-                                Math.max(
-                                        policy.millis(),
-                                        policy.stored().map(JobHolders::holdMillis).orElse(0L)),
-                                holders.stream().map(Group::id).toList(),
-                                policy.stored()
-                                        .filter(any -> !policy.inherited())
-                                        .map(JobHolders::released)
-                                        .orElse(Map.of()),
-                                policy.stored().map(JobHolders::skipped).orElse(Map.of()),
-                                policy.strict(),
-                                policy.inherited()
-                                        || policy.stored().filter(JobHolders::copied).isPresent())
-                        .format();
-        if (value.equals(HoldPolicy.storedText(topic))) {
-            return Map.of();
-        }
+                        HoldPolicy.origin(topic, lookup.image()),
+                        holdMillis,
+                        holders.stream().map(Group::id).toList(),
+                        policy.stored()
+                                .filter(any -> !policy.inherited())
+                                .map(JobHolders::released)
+                                .orElse(Map.of()),
+                        policy.stored().map(JobHolders::skipped).orElse(Map.of()),
+                        policy.strict(),
+                        policy.inherited()
+                                || policy.stored().filter(JobHolders::copied).isPresent()),
+                topic);
+    }
 
-        return Map.of(TopicConfig.SHARE_RETENTION_HOLDERS.key(), Optional.of(value));
+    private static Map<String, Optional<String>> changeTo(JobHolders holders, TopicImage topic) {
+        String value = holders.format();
+        return value.equals(HoldPolicy.storedText(topic))
+                ? Map.of()
+                : Map.of(TopicConfig.SHARE_RETENTION_HOLDERS.key(), Optional.of(value));
     }
 }

@@ -3,7 +3,7 @@ package io.kq.broker.share;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.kq.broker.partition.core.share.ShareSnapshot.Skipped;
+import io.kq.broker.partition.core.share.ShareSnapshot;
 import io.kq.broker.share.codec.SnapshotCodec;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.broker.share.state.ShareStates;
@@ -121,12 +121,10 @@ final class HoldingGroups {
      */
     record Readers(Lookup lookup, List<Group> groups, long claimedFrom) {
 
-        /**
-         * Whether the topic is a restored or mirrored copy that keeps every record, because none of
-         * its original's groups has appeared yet.
-         */
+        /** See {@link HoldPolicy#awaitsGroups}. */
         boolean awaitsGroups(TopicImage topic, HoldPolicy policy, long nowMillis) {
-            return groups.isEmpty() && policy.awaitsGroups(topic, lookup.image(), nowMillis);
+            List<String> ids = groups.stream().map(Group::id).toList();
+            return policy.awaitsGroups(topic, lookup.image(), ids, nowMillis);
         }
 
         /**
@@ -242,11 +240,12 @@ final class HoldingGroups {
                                     || stored.owner().stateEpoch() < start.stateEpoch()) {
                                 return given || earliest ? ifGiven : Long.MAX_VALUE;
                             }
-                            Skipped skipped = SnapshotCodec.snapshot(stored.snapshot()).skipped();
+                            ShareSnapshot snapshot = SnapshotCodec.snapshot(stored.snapshot());
                             // After a restore of only the metadata, the group has an explicit start
                             // offset, but its snapshot still records what it skipped.
-                            return Math.max(
-                                    ifGiven, skipped.exceptJobs() ? 0 : skipped.endOffset());
+                            return given
+                                    ? Math.max(ifGiven, snapshot.skipped().jobsEnd())
+                                    : snapshot.skippedJobsEnd();
                         })
                 .exceptionally(unavailable -> Long.MAX_VALUE);
     }

@@ -8,9 +8,12 @@ import io.kq.broker.partition.core.share.Preview;
 import io.kq.broker.share.codec.DeferredCodec;
 import io.kq.log.PartitionLog;
 import io.kq.log.compaction.BatchLook;
+import io.kq.metadata.image.MetadataImage;
+import io.kq.protocol.DeadLetterHeaders;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
+import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.record.RecordBatchHeader;
 import io.kq.protocol.record.RecordReader;
 import java.io.IOException;
@@ -56,20 +59,29 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
         long from = Math.max(request.offset(), logStartOffset());
         try (BatchScan scan =
                 BatchScan.read(leader.readReplica(), from, group.isolation(), bytesMax(request))) {
-            return preview(request, from, scan);
+            return preview(request, from, scan, takesDeadLetters(leader.log(), group.image()));
         } catch (IOException e) {
             throw unreadable(leader.partition(), e);
         }
     }
 
     /** The same for the local log of any replica. */
-    static Preview readLocal(PartitionLog log, long committedEnd, Preview.Request request) {
+    static Preview readLocal(
+            PartitionLog log, long committedEnd, Preview.Request request, MetadataImage image) {
         long from = Math.max(request.offset(), log.logStartOffset());
         try (BatchScan scan = BatchScan.of(log.read(from, committedEnd, bytesMax(request)))) {
-            return preview(request, scan.headers().isEmpty() ? committedEnd : from, scan);
+            long first = scan.headers().isEmpty() ? committedEnd : from;
+            return preview(request, first, scan, takesDeadLetters(log, image));
         } catch (IOException e) {
             throw unreadable(log.partition(), e);
         }
+    }
+
+    /** In any other topic, a record with a dead letter's headers is a job that was sent again. */
+    private static boolean takesDeadLetters(PartitionLog log, MetadataImage image) {
+        return image.topic(log.partition().topicId())
+                .filter(topic -> TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs()))
+                .isPresent();
     }
 
     private static int bytesMax(Preview.Request request) {
@@ -81,7 +93,8 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
                 ErrorCode.STORAGE_FAULT, partition + " cannot be read: " + cause.getMessage());
     }
 
-    private static Preview preview(Preview.Request request, long from, BatchScan scan)
+    private static Preview preview(
+            Preview.Request request, long from, BatchScan scan, boolean deadLetters)
             throws IOException {
         long start = request.offset();
         long end = from;
@@ -94,8 +107,8 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
             for (RecordBatchHeader header : scan.headers()) {
                 if (!header.isControl() && header.recordCount() > 0) {
                     ByteBuffer batch = copy.bytes().slice(position, header.sizeBytes());
-                    entries.addAll(
-                            decode(batch, header, end, request.entriesMax() - entries.size()));
+                    int countMax = request.entriesMax() - entries.size();
+                    entries.addAll(decode(batch, header, end, countMax, deadLetters));
                 }
                 if (entries.size() == request.entriesMax()) {
                     return new Preview(
@@ -109,9 +122,13 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
     }
 
     private static List<Preview.Entry> decode(
-            ByteBuffer batch, RecordBatchHeader header, long from, int countMax) {
+            ByteBuffer batch,
+            RecordBatchHeader header,
+            long from,
+            int countMax,
+            boolean deadLetters) {
         try {
-            return BatchLook.into(batch, reader -> entries(reader, from, countMax));
+            return BatchLook.into(batch, reader -> entries(reader, from, countMax, deadLetters));
         } catch (RejectedException rejection) {
             if (rejection.code() != ErrorCode.CORRUPT_BATCH) {
                 throw rejection;
@@ -131,17 +148,18 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
         }
     }
 
-    private static List<Preview.Entry> entries(RecordReader reader, long from, int countMax) {
+    private static List<Preview.Entry> entries(
+            RecordReader reader, long from, int countMax, boolean deadLetters) {
         List<Preview.Entry> entries = new ArrayList<>();
         while (entries.size() < countMax && reader.advance()) {
             if (reader.offset() >= from) {
-                entries.add(entry(reader));
+                entries.add(entry(reader, deadLetters));
             }
         }
         return entries;
     }
 
-    private static Preview.Entry entry(RecordReader reader) {
+    private static Preview.Entry entry(RecordReader reader, boolean deadLetters) {
         long deliverAt =
                 reader.lastHeader(DeliveryTime.HEADER)
                         .map(header -> DeliveryTime.parse(header.value()))
@@ -151,6 +169,7 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
                 reader.offset(),
                 reader.timestampMillis(),
                 deliverAt,
-                key == null ? null : DeferredCodec.recordKey(key));
+                key == null ? null : DeferredCodec.recordKey(key),
+                deadLetters && reader.lastHeader(DeadLetterHeaders.COPY).isPresent());
     }
 }

@@ -7,6 +7,7 @@ import io.kq.broker.partition.Holder;
 import io.kq.broker.partition.PartitionLeader;
 import io.kq.broker.partition.TopicSettings;
 import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.ShareSnapshot.Skipped;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.RetentionHolds.Expiry;
 import io.kq.broker.share.state.ShareKey;
@@ -19,6 +20,7 @@ import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.Capability;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
@@ -33,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -156,28 +157,29 @@ public final class QueueHolds implements Holder {
      * Returns a group's initial state in a partition, which normally starts at {@code offset}. If
      * there may be unclaimed jobs before that offset, a group with delays starts before them
      * instead, and skips only the other records. Any other group records that it has skipped them:
-     * in its snapshot, and in the topic's config, which restored and mirrored copies inherit.
+     * in its snapshot, and in the topic's config, which restored and mirrored copies inherit. A
+     * policy that is not strict can become so, and therefore needs the snapshot's record too.
      */
     private CompletableFuture<ShareSnapshot> firstSnapshot(
             long offset, ShareKey key, PartitionLeader leader) {
         int epoch = leader.leaderEpoch();
-        TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
-        HoldPolicy policy = topic == null ? HoldPolicy.OFF : policyOf(topic);
-        long from =
-                topic != null && policy.mayHaveUnclaimed(topic, metadata.get())
-                        ? policy.releasedEnd(topic, leader)
-                        : offset;
-        int partition = key.partition().partition();
-        if (topic == null
-                || from >= offset
-                || (policy.stored().isEmpty()
-                        && !policy.needsSearch(topic, metadata.get(), partition, from))) {
+        MetadataImage image = metadata.get();
+        TopicImage topic = image.topic(leader.topicId()).orElse(null);
+        if (topic == null || !image.cluster().supports(Capability.RECORDED_JOB_HOLDS)) {
             return completedFuture(ShareSnapshot.startingAt(offset, epoch));
         }
+        HoldPolicy policy = policyOf(topic);
+        ShareSnapshot behindJobs = ShareSnapshot.startingAt(offset, epoch, Skipped.before(offset));
+        if (!policy.strict()) {
+            return completedFuture(behindJobs);
+        }
+        long from = policy.releasedEnd(topic, leader);
+        if (from >= Math.min(offset, policy.searchEnd(topic, image, leader))) {
+            return completedFuture(ShareSnapshot.startingAt(offset, epoch, Skipped.NO_JOBS));
+        }
 
+        int partition = key.partition().partition();
         boolean delays = groups.rules(key.groupId()).delays();
-        ShareSnapshot behindJobs =
-                ShareSnapshot.startingAt(offset, epoch, new ShareSnapshot.Skipped(offset, false));
         return groups.readersOf(key.partition(), policy)
                 .thenCompose(
                         readers -> {
@@ -188,9 +190,7 @@ public final class QueueHolds implements Holder {
                             if (delays) {
                                 return completedFuture(
                                         ShareSnapshot.startingAt(
-                                                from,
-                                                epoch,
-                                                new ShareSnapshot.Skipped(offset, true)));
+                                                from, epoch, new Skipped(offset, true)));
                             }
                             // A read-only copy gets its holders config only from its source.
                             boolean recordable = policy.stored().isPresent() || !topic.isReadOnly();
@@ -203,14 +203,6 @@ public final class QueueHolds implements Holder {
 
     private HoldPolicy policyOf(TopicImage topic) {
         return HoldPolicy.of(topic, metadata.get(), setting.getAsLong());
-    }
-
-    /**
-     * Whether this is a dead-letter topic. Its records keep the delivery-time header of the
-     * original job, but are not scheduled.
-     */
-    static boolean hasDeadLetters(TopicImage topic) {
-        return TopicConfig.DEAD_LETTER_ENABLE.flag(topic.configs());
     }
 
     @Override
@@ -226,7 +218,8 @@ public final class QueueHolds implements Holder {
     /**
      * Retention and compaction rely on the topic's holders config to know that it has jobs. So
      * under a {@linkplain HoldPolicy#strict strict} policy, a batch must be searched for scheduled
-     * records before it is appended, and the first job must wait until that config is committed.
+     * records before it is appended, and the first job must wait until that config is committed. A
+     * cluster that is strict by default always does so, because a policy can become strict later.
      */
     @Override
     public boolean isPrepared(PartitionLeader leader, BatchBytes batch) {
@@ -234,14 +227,11 @@ public final class QueueHolds implements Holder {
             return true;
         }
         TopicImage topic = metadata.get().topic(leader.topicId()).orElse(null);
-        if (topic == null
-                || JobHolders.isHeld(HoldPolicy.storedText(topic))
-                || hasDeadLetters(topic)) {
+        if (topic == null || topic.internal() || JobHolders.isHeld(HoldPolicy.storedText(topic))) {
             return true;
         }
         HoldPolicy policy = policyOf(topic);
-        if (policy.strict()
-                || (policy.millis() != OFF && JobHoldSettings.isStrictByDefault(metadata.get()))) {
+        if (policy.strict() || JobHoldSettings.isStrictByDefault(metadata.get())) {
             return !BatchValidator.findsDeliveryTime(batch).orElse(true);
         }
 
@@ -293,14 +283,15 @@ public final class QueueHolds implements Holder {
                 .with("setting", TopicConfig.RETENTION_BYTES.key());
     }
 
-    private long holdMillis(UUID topicId) {
-        return metadata.get()
-                .topic(topicId)
+    private long holdMillis(TopicIdPartition id) {
+        MetadataImage image = metadata.get();
+        return image.topic(id.topicId())
                 .filter(
                         topic ->
                                 !groups.delaying().isEmpty()
                                         || recorder.hasJobs(topic)
-                                        || policyOf(topic).needsSearch(topic, metadata.get()))
+                                        || policyOf(topic)
+                                                .needsSearch(topic, image, id.partition()))
                 .map(topic -> policyOf(topic).millis())
                 .orElse(OFF);
     }
@@ -309,7 +300,10 @@ public final class QueueHolds implements Holder {
     public <E extends Exception> CompletableFuture<List<Hold>> onRetention(
             PartitionLeader leader, RetentionPolicy policy, long expiredEnd, Search<E> search)
             throws E {
-        long holdMillis = holdMillis(leader.topicId());
+        metadata.get()
+                .topic(leader.topicId())
+                .ifPresent(topic -> recorder.recordEarlierSkips(topic, policyOf(topic), leader));
+        long holdMillis = holdMillis(leader.log().partition());
         if (holdMillis == OFF || expiredEnd <= leader.reads().logStartOffset()) {
             full.remove(leader);
             if (expiring.remove(leader) != null) {
@@ -371,7 +365,7 @@ public final class QueueHolds implements Holder {
         // If the configs have changed, the saved expiry is out of date, and using it could
         // dead-letter jobs that should stay.
         if (!leader.isLeading()
-                || holdMillis(leader.topicId()) == OFF
+                || holdMillis(leader.log().partition()) == OFF
                 || metadata.get()
                         .topic(leader.topicId())
                         .filter(topic -> topic.configs().equals(state.configs()))
@@ -402,7 +396,7 @@ public final class QueueHolds implements Holder {
     public List<Hold> onCompaction(PartitionLog log, long committedEnd) {
         MetadataImage image = metadata.get();
         TopicImage topic = image.topic(log.partition().topicId()).orElse(null);
-        if (topic == null || holdMillis(topic.id()) == OFF) {
+        if (topic == null || holdMillis(log.partition()) == OFF) {
             return List.of();
         }
         HoldPolicy policy = policyOf(topic);
@@ -416,7 +410,7 @@ public final class QueueHolds implements Holder {
                                 first ->
                                         new CompactionHolds(
                                                 log, groups, directory, partitions.host()))
-                        .holds(topic, policy, committedEnd);
+                        .holds(topic, image, policy, committedEnd);
         // Only a recorded hold travels with copies and can be released.
         if (holds.stream().anyMatch(QueueHolds::isUnclaimedJob)) {
             recorder.onScheduledJob(topic);
@@ -462,9 +456,7 @@ public final class QueueHolds implements Holder {
                                     JobLifetime.of(
                                             topic,
                                             settings,
-                                            hasGroup || policy.keepsUnclaimed(topic, lookup.image())
-                                                    ? policy
-                                                    : HoldPolicy.OFF);
+                                            hasGroup || policy.strict() ? policy : HoldPolicy.OFF);
                             boolean unlimited =
                                     lifetime.strict()
                                             && readers.stream()

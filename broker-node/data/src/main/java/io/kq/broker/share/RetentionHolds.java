@@ -10,11 +10,15 @@ import io.kq.broker.share.HoldingGroups.Readers;
 import io.kq.broker.share.UnclaimedJobs.Scope;
 import io.kq.broker.share.state.ShareKey;
 import io.kq.metadata.group.ShareStart;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.runtime.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,6 +35,7 @@ import org.slf4j.LoggerFactory;
 final class RetentionHolds {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionHolds.class);
+    private static final Duration DOWNLOAD_TIMEOUT = Duration.ofSeconds(30);
 
     /**
      * The offsets up to which retention would delete a partition's records.
@@ -157,34 +162,40 @@ final class RetentionHolds {
         if (readers.awaitsGroups(topic, policy, clock.epochMillis())) {
             return completedFuture(leader.reads().logStartOffset());
         }
-        long end = readers.unclaimedEnd(expiry.end());
-        boolean hasJobs =
-                recorder.hasJobs(topic)
-                        || policy.needsSearch(
-                                topic,
-                                readers.lookup().image(),
-                                leader.partition().partition(),
-                                leader.reads().logStartOffset());
+        MetadataImage image = readers.lookup().image();
+        boolean hasJobs = recorder.hasJobs(topic);
+        boolean searches = policy.needsSearch(topic, image, leader.partition().partition());
         // Without a strict policy, jobs may exist that the topic does not record.
         boolean mayHaveJobs =
                 hasJobs
+                        || searches
                         || groups.delaying().stream()
                                 .anyMatch(id -> groups.rules(id).readsEarlierRecords());
-        if (end == 0 || !mayHaveJobs || QueueHolds.hasDeadLetters(topic)) {
+        long unclaimedEnd = readers.unclaimedEnd(expiry.end());
+        if (unclaimedEnd == 0 || !mayHaveJobs) {
             return completedFuture(Hold.NO_RECORD);
         }
 
         Scope scope =
-                !hasJobs
-                        ? Scope.SAMPLE
-                        : policy.keepsUnclaimed(topic, readers.lookup().image())
-                                ? Scope.ALL
-                                : Scope.RECENT;
+                !hasJobs && !searches ? Scope.SAMPLE : policy.strict() ? Scope.ALL : Scope.RECENT;
         long overdueEnd = policy.strict() ? 0 : expiry.forcedEnd();
-        return completedFuture(topic)
-                .thenApplyAsync(
-                        current -> policy.releasedEnd(current, leader), partitions.host().disk())
-                .thenCompose(from -> unclaimed.firstOffset(Math.max(from, overdueEnd), end, scope))
+        Supplier<CompletableFuture<Long>> search =
+                () ->
+                        unclaimed.firstOffset(
+                                Math.max(policy.releasedEnd(topic, leader), overdueEnd),
+                                searches && !hasJobs
+                                        ? Math.min(
+                                                unclaimedEnd,
+                                                policy.searchEnd(topic, image, leader))
+                                        : unclaimedEnd,
+                                scope);
+        // The end of a leader epoch may be known only in remote storage.
+        Executor disk = partitions.host().disk();
+        long deadlineNanos = clock.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();
+        DownloadWait download =
+                new DownloadWait(partitions.host().environment(), disk, deadlineNanos);
+        return completedFuture(search)
+                .thenComposeAsync(download::run, disk)
                 .thenApply(
                         offset -> {
                             if (offset != Hold.NO_RECORD) {

@@ -83,9 +83,8 @@ final class UnclaimedJobs {
 
     private boolean isJob(Preview.Entry record, Scope scope) {
         long oldestMillis = environment.clock().epochMillis() - WORKER_WAIT.toMillis();
-        return scope == Scope.ALL
-                ? record.isScheduled()
-                : record.deliverAtMillis() > Math.max(0, oldestMillis);
+        return record.isScheduled()
+                && (scope == Scope.ALL || record.deliverAtMillis() > Math.max(0, oldestMillis));
     }
 
     private CompletableFuture<Long> search(

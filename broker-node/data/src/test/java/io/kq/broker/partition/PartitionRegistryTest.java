@@ -278,7 +278,9 @@ class PartitionRegistryTest {
                 new DiskHistory() {
                     @Override
                     public List<SeenMetadata> read() {
-                        return List.of(new SeenMetadata(1_000, Optional.empty(), Set.of(), false));
+                        return List.of(
+                                new SeenMetadata(
+                                        1_000, Optional.empty(), Set.of(), Set.of(), false));
                     }
 
                     @Override

@@ -16,11 +16,15 @@ import io.kq.metadata.record.MetadataRecord.BrokerRegistered;
 import io.kq.metadata.record.MetadataRecord.BrokerShuttingDown;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
+import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
+import io.kq.metadata.record.MetadataRecord.TopicCreated;
+import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.TopicIdPartition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -211,6 +215,32 @@ class RollbackGuardTest implements DiskHistory {
         guard.close(image, Set.of());
         allowed = false;
         assertThat(start().hasRefused()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theOverrideAcceptsNoLossOfAHoldOnJobs(boolean holdIsLost) {
+        bootstrap(10);
+        RollbackGuard guard = start();
+        List<Integer> only = List.of(1);
+        List<Integer> none = List.of();
+        var partition = new PartitionState(only, only, none, 1, 0, 0, none, none, none, 0, 0, 0);
+        commit(new TopicCreated(LOG.topicId(), "jobs", List.of(partition), Map.of(), false, 0));
+        MetadataImage beforeTheJob = image;
+        commit(
+                new TopicConfigChanged(
+                        LOG.topicId(),
+                        "share.retention.holders",
+                        Optional.of("origin=a@1,hold.ms=1")));
+        MetadataImage afterTheJob = image;
+        idle(5);
+        guard.saveIfChanged(image, () -> Set.of(LOG));
+        restartVoter(holdIsLost ? beforeTheJob : afterTheJob);
+        allowed = true;
+
+        assertThat(start().hasRefused()).isEqualTo(holdIsLost);
+        assertThat(start().hasRefused()).as("the next start").isEqualTo(holdIsLost);
+        assertThat(refusals).allMatch(reason -> reason.contains("'jobs' has scheduled jobs"));
     }
 
     @Test

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.kq.broker.doubles.HandMadeMetadata;
+import io.kq.broker.partition.core.share.Range;
+import io.kq.broker.partition.core.share.ShareSnapshot;
+import io.kq.broker.partition.core.share.ShareTotals;
 import io.kq.broker.share.HoldingGroups.Group;
 import io.kq.broker.share.HoldingGroups.Knowledge;
 import io.kq.broker.share.HoldingGroups.Lookup;
@@ -31,8 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a topic records about its holders. */
 class HoldRecorderTest {
@@ -132,33 +133,74 @@ class HoldRecorderTest {
                 .isEqualTo(holders(ORIGIN + ",hold.ms=500,skipped=1:9,copied=true"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"other, true", "work.*, false"})
-    void anOldStandbyKeepsTheJobsOfTheGroupsThatItsMirrorCopies(String excluded, boolean keeps) {
+    private TopicImage mirrored(String stored, MirroredTopic.State state) {
         metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6));
-        UUID id = topic("origin=other@1,hold.ms=500,group=workers").id();
-        MirrorSelection selection =
+        UUID id = topic(stored).id();
+        MirrorSelection onlyA =
                 new MirrorSelection(
-                        List.of(), List.of(), List.of(), List.of(excluded), Set.of(), false, 0);
+                        List.of(), List.of(), List.of("a"), List.of(), Set.of(), false, 0);
         metadata.apply(
                 new MirrorChanged(
-                        new MirrorLink("dr", "source", 1, selection, MirrorLink.State.ACTIVE, 0)));
+                        new MirrorLink("dr", "source", 1, onlyA, MirrorLink.State.ACTIVE, 0)));
         metadata.apply(
                 new MirrorChanged(
-                        new MirroredTopic(
-                                id,
-                                "dr",
-                                "source-id",
-                                0,
-                                0,
-                                false,
-                                MirroredTopic.State.MIRRORING,
-                                List.of())));
-        TopicImage standby = metadata.image().topic(id).orElseThrow();
-        HoldPolicy policy = HoldPolicy.of(standby, metadata.image(), 500);
+                        new MirroredTopic(id, "dr", "source-id", 0, 0, false, state, List.of())));
+        return metadata.image().topic(id).orElseThrow();
+    }
 
-        assertThat(policy.keepsUnclaimed(standby, metadata.image())).isEqualTo(keeps);
-        assertThat(policy.awaitsGroups(standby, metadata.image(), 30 * DAY)).isEqualTo(keeps);
+    @Test
+    void anOldStandbyKeepsTheJobsOfAGroupThatItsMirrorLeavesOut() {
+        TopicImage standby =
+                mirrored("origin=other@1,hold.ms=500,group=b", MirroredTopic.State.MIRRORING);
+        var nobody =
+                new HoldingGroups.Readers(new Lookup(metadata.image(), List.of()), List.of(), 0);
+
+        assertThat(
+                        nobody.awaitsGroups(
+                                standby, HoldPolicy.of(standby, metadata.image(), 500), 30 * DAY))
+                .isTrue();
+    }
+
+    @Test
+    void aPromotedTopicWaitsForEachGroupOfItsSource() {
+        String inherited = "origin=other@1,hold.ms=500,group=a,group=b";
+        TopicImage copy = mirrored(inherited, MirroredTopic.State.PROMOTED);
+        Group a = group("a", true, CURRENT, copy);
+
+        assertThat(changes(copy, 30 * DAY, a, group("b", false, CURRENT))).isEmpty();
+        assertThat(changes(copy, 30 * DAY, a, group("b", false, RECORDED))).isEmpty();
+        assertThat(changes(copy, 30 * DAY, a, group("c", true, CURRENT, copy)))
+                .isEqualTo(holders(inherited + ",group=c"));
+        assertThat(changes(copy, 30 * DAY, a, group("b", false, CURRENT, copy)))
+                .isEqualTo(
+                        holders(ORIGIN + ",hold.ms=500,group=a,group=b,strict=true,copied=true"));
+    }
+
+    @Test
+    void onlyASettingForAllBrokersTurnsAStrictHoldOff() {
+        TopicImage topic = topic(ORIGIN + ",hold.ms=500,strict=true");
+        assertThat(HoldPolicy.of(topic, metadata.image(), -1).millis()).isEqualTo(500);
+
+        metadata.apply(
+                new BrokerConfigChanged(
+                        BrokerConfigChanged.ALL, QueueHolds.SETTING, Optional.of("-1")));
+
+        assertThat(HoldPolicy.of(topic, metadata.image(), -1).millis()).isEqualTo(-1);
+    }
+
+    @Test
+    void aSnapshotOfAnEarlierReleaseShowsItsStartByItsCounts() {
+        ShareTotals fifteenFinished = new ShareTotals(8, 100, 4, 2, 1);
+        List<Range> twoOpen = List.of(new Range(20, 22, Range.State.AVAILABLE, 0, 0, "", 0));
+
+        assertThat(
+                        new ShareSnapshot(24, 0, twoOpen, fifteenFinished)
+                                .withParked(3)
+                                .skippedJobsEnd())
+                .isEqualTo(4);
+        assertThat(new ShareSnapshot(15, 0, List.of(), fifteenFinished).skippedJobsEnd()).isZero();
+        assertThat(ShareSnapshot.startingAt(9, 0, ShareSnapshot.Skipped.NO_JOBS).skippedJobsEnd())
+                .isZero();
     }
 
     @Test

@@ -32,7 +32,6 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -265,77 +264,6 @@ class MirrorIT {
                 .containsExactly(new SharePosition(0, OffsetRanges.of(1, 3)));
         assertThat(work(target)).containsExactly("open");
         operator.run(new MirrorCommand.Delete(true));
-    }
-
-    @Test
-    void heldJobsSurviveAPromotionIntoAClusterWithoutAHold() throws Exception {
-        source.create("t-held", Map.of("retention.ms", "100"));
-        source.set(ConfigResource.Type.GROUP, "t-holder", "share.delivery.delay.ms", "0");
-        source.admin()
-                .alterShareGroupOffsets("t-holder", Map.of(Side.first("t-held"), 0L))
-                .all()
-                .get();
-        try (var producer = source.producer(Map.of())) {
-            var job = Side.record("t-held", "waiting");
-            job.headers()
-                    .add(
-                            DeliveryTime.HEADER,
-                            DeliveryTime.format(Clock.system().epochMillis() + 3_600_000));
-            producer.send(job).get();
-        }
-        setWestHold(Optional.of("-1"));
-        try {
-            Operator operator = mirror("held");
-            operator.run(new MirrorCommand.Promote(List.of(), false, Operator.TIMEOUT));
-            operator.run(new MirrorCommand.Delete(true));
-
-            target.create("later-than-held", Map.of("retention.ms", "1500"));
-            target.write("later-than-held", "plain");
-            eventually("retention of another topic", () -> westStart("later-than-held") == 1);
-            assertThat(westStart("t-held")).isZero();
-        } finally {
-            setWestHold(Optional.empty());
-        }
-    }
-
-    @Test
-    void aPromotedTopicFindsTheJobsThatItsSourceNeverRecorded() throws Exception {
-        source.create("t-unrecorded", Map.of("share.retention.hold.ms", "-1"));
-        try (var producer = source.producer(Map.of())) {
-            var job = Side.record("t-unrecorded", "overdue");
-            job.headers().add(DeliveryTime.HEADER, DeliveryTime.format(1));
-            producer.send(job).get();
-        }
-        Operator operator = mirror("unrecorded");
-        operator.run(new MirrorCommand.Promote(List.of(), false, Operator.TIMEOUT));
-        operator.run(new MirrorCommand.Delete(true));
-        target.set(ConfigResource.Type.TOPIC, "t-unrecorded", "share.retention.hold.ms", "1000");
-        target.set(ConfigResource.Type.TOPIC, "t-unrecorded", "retention.ms", "100");
-
-        eventually("the hold", () -> westHolders("t-unrecorded").contains("unclaimed_jobs"));
-        assertThat(westStart("t-unrecorded")).isZero();
-    }
-
-    private static List<String> westHolders(String topic) {
-        return westAdmin.describeHolds(topic).join().stream().map(hold -> hold.kind()).toList();
-    }
-
-    private static void setWestHold(Optional<String> value) {
-        westAdmin
-                .alterConfigs(
-                        io.kq.client.admin.ConfigResource.allBrokers(),
-                        Map.of("group.share.retention.hold.ms", value),
-                        false)
-                .join();
-    }
-
-    private static long westStart(String topic) throws Exception {
-        var partition = Side.first(topic);
-        return target.admin()
-                .listOffsets(Map.of(partition, OffsetSpec.earliest()))
-                .partitionResult(partition)
-                .get()
-                .offset();
     }
 
     /** Accepts the next jobs of t-jobs. */

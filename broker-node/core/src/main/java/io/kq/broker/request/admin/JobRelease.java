@@ -124,19 +124,16 @@ public final class JobRelease implements GroupAdmin.Holds {
                                 deletion.get()
                                         .thenCompose(
                                                 result ->
-                                                        CompletableFuture.allOf(
-                                                                        held.stream()
-                                                                                .map(
-                                                                                        topic ->
-                                                                                                release(
-                                                                                                        context,
-                                                                                                        topic,
-                                                                                                        groupId))
-                                                                                .toArray(
-                                                                                        CompletableFuture
-                                                                                                        []
-                                                                                                ::new))
+                                                        releaseAll(context, held, groupId)
                                                                 .thenApply(done -> result)));
+    }
+
+    private CompletableFuture<Void> releaseAll(
+            RequestContext context, List<TopicImage> topics, String groupId) {
+        return CompletableFuture.allOf(
+                topics.stream()
+                        .map(topic -> release(context, topic, groupId))
+                        .toArray(CompletableFuture[]::new));
     }
 
     /**
@@ -157,7 +154,7 @@ public final class JobRelease implements GroupAdmin.Holds {
     private CompletableFuture<Void> release(
             RequestContext context, TopicImage topic, String groupId) {
         RequestContext self = context.asInternal("share groups");
-        return released(topic, id -> !id.equals(groupId))
+        return without(groupId, topic)
                 .thenCompose(
                         value ->
                                 changes.submit(
@@ -177,6 +174,19 @@ public final class JobRelease implements GroupAdmin.Holds {
                             }
                             return null;
                         });
+    }
+
+    /**
+     * Returns the holders config after a group's deletion. A promoted topic that still waits for
+     * other groups of its source releases no jobs, because they are those groups' too.
+     */
+    private CompletableFuture<Optional<String>> without(String groupId, TopicImage topic) {
+        JobHolders before = holders(topic).orElseThrow();
+        List<String> others = before.groups().stream().filter(id -> !id.equals(groupId)).toList();
+        boolean inherited = !before.origin().equals(HoldPolicy.origin(topic, metadata.image()));
+        return inherited && topic.mirror().isPresent() && !others.isEmpty()
+                ? completedFuture(Optional.of(before.withGroups(others).format()))
+                : released(topic, others::contains);
     }
 
     private static Optional<JobHolders> holders(TopicImage topic) {

@@ -18,9 +18,13 @@ import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.MirrorChanged;
+import io.kq.metadata.record.MetadataRecord.PartitionChanged;
 import io.kq.metadata.record.MetadataRecord.TierChanged;
 import io.kq.metadata.record.MetadataRecord.TopicConfigChanged;
+import io.kq.metadata.record.PartitionState;
 import io.kq.metadata.record.TierFact;
+import io.kq.metadata.restore.RestoredCluster;
+import io.kq.protocol.DeadLetterHeaders;
 import io.kq.protocol.DeliveryTime;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.mirror.MirrorLink;
@@ -37,12 +41,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A strict cluster keeps a job that arrived without being recorded in its topic's configs. */
 class UnrecordedJobsTest {
@@ -54,7 +60,9 @@ class UnrecordedJobsTest {
     /** Why the topic has no record of a strict hold. */
     enum History {
         OPTED_IN,
+        OPTED_IN_AS_A_DEAD_LETTER_TOPIC,
         RESTORED,
+        METADATA_RESTORED,
         PROMOTED,
         MIRRORING,
         MIRRORING_A_LENIENT_HOLD
@@ -79,13 +87,14 @@ class UnrecordedJobsTest {
                         0);
         node = new LoneShareNode(directory, metadata, starts, QueueHolds.DEFAULT_MILLIS);
 
-        long overdueMillis = Clock.system().epochMillis() - Duration.ofDays(30).toMillis();
         append(List.of());
-        append(
-                List.of(
-                        new BatchRecord.Header(
-                                DeliveryTime.HEADER, DeliveryTime.format(overdueMillis))));
+        append(List.of(overdue()));
         append(List.of());
+    }
+
+    private static BatchRecord.Header overdue() {
+        long dueMillis = Clock.system().epochMillis() - Duration.ofDays(30).toMillis();
+        return new BatchRecord.Header(DeliveryTime.HEADER, DeliveryTime.format(dueMillis));
     }
 
     @AfterEach
@@ -131,13 +140,47 @@ class UnrecordedJobsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"OPTED_IN", "RESTORED", "PROMOTED"})
+    @EnumSource(names = {"OPTED_IN", "RESTORED", "METADATA_RESTORED", "PROMOTED"})
     void theFirstGroupAtLatestGetsTheJob(History history) {
         apply(history);
+
+        List<ShareRead> reads = fetchWithDelays(Duration.ofSeconds(20));
+
+        assertThat(reads).hasSize(1);
+        assertThat(reads.get(0).acquired().get(0).firstOffset()).isEqualTo(JOB);
+    }
+
+    /** Below level 10, a group stores its start as release 0.5.0 does. */
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.METADATA_0_5, FeatureLevel.METADATA_0_6})
+    void aJobThatAGroupSkippedBeforeTheOptInIsKeptAndRecordedForCopies(int level) {
+        metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_5));
+        metadata.metadataVersion(level);
+        assertThat(fetchWithDelays(Duration.ZERO)).isEmpty();
+        eventually("the group's start", () -> expireAll() == END && hasStarted());
+
+        metadata.metadataVersion(FeatureLevel.METADATA_0_6);
+        apply(History.OPTED_IN);
+        assertThat(expireAll()).isEqualTo(JOB);
+
+        String holders = "origin=" + jobs.topicId() + "@0,hold.ms=1,group=workers";
+        metadata.apply(new TopicConfigChanged(jobs.topicId(), HOLDERS, Optional.of(holders)));
+        eventually(
+                "the record of the skip",
+                () -> expireAll() == JOB && node.configChanges.toString().contains("skipped=0:3"));
+    }
+
+    private boolean hasStarted() {
+        return node.shares.node().describe("workers", starts).join().values().stream()
+                .flatMap(partition -> Stream.ofNullable(partition.backlog()))
+                .anyMatch(backlog -> backlog.startOffset() == END);
+    }
+
+    private List<ShareRead> fetchWithDelays(Duration wait) {
         metadata.groupConfig("workers", "share.delivery.delay.ms", "0");
         starts.put(jobs, new ShareStart(1, ShareStart.BY_CONFIG));
         RequestContext root = new TestPolicy().context(TestPolicy.ROOT);
-        var one = new ShareFetchLimits(1, true, 1, 1 << 20, Duration.ofSeconds(20), false, false);
+        var one = new ShareFetchLimits(1, true, 1, 1 << 20, wait, false, false);
 
         List<ShareRead> reads =
                 node.shares
@@ -146,9 +189,44 @@ class UnrecordedJobsTest {
                         .join()
                         .reads();
         reads.forEach(read -> read.slice().close());
+        return reads;
+    }
 
-        assertThat(reads).hasSize(1);
-        assertThat(reads.get(0).acquired().get(0).firstOffset()).isEqualTo(JOB);
+    @Test
+    void aDeadLetterIsNoJobInADeadLetterTopic() {
+        apply(History.OPTED_IN_AS_A_DEAD_LETTER_TOPIC);
+        String holders = "origin=" + jobs.topicId() + "@0,hold.ms=1,released=0:3@0";
+        metadata.apply(new TopicConfigChanged(jobs.topicId(), HOLDERS, Optional.of(holders)));
+
+        append(List.of(overdue(), new BatchRecord.Header(DeadLetterHeaders.COPY, new byte[1])));
+        append(List.of(overdue()));
+
+        assertThat(expireAll()).isEqualTo(END + 1);
+    }
+
+    /** The planted job shows whether retention reads the records. */
+    @Test
+    void retentionDoesNotSearchWhatWasAppendedAfterAMetadataRestore() {
+        metadata.topic("empty", Map.of(), 1);
+        restoreMetadata("empty");
+        append("empty", List.of(overdue()));
+
+        assertThat(expireAll("empty")).isOne();
+    }
+
+    private void restoreMetadata(String topic) {
+        int epoch = RestoredCluster.EPOCHS_LEFT_OUT;
+        List<Integer> only = List.of(1);
+        List<Integer> none = List.of();
+        metadata.apply(
+                new PartitionChanged(
+                        metadata.image().topic(topic).orElseThrow().id(),
+                        0,
+                        new PartitionState(
+                                only, only, none, 1, epoch, 1, none, none, none, 0, 0, 0)));
+        eventually(
+                "the new epoch",
+                () -> node.leader(topic).leaderEpoch() == epoch && node.leader(topic).isLeading());
     }
 
     /** The planted job shows whether retention reads the records. */
@@ -171,6 +249,15 @@ class UnrecordedJobsTest {
                                 JobHoldSettings.STRICT,
                                 Optional.of("true")));
             }
+            case OPTED_IN_AS_A_DEAD_LETTER_TOPIC -> {
+                apply(History.OPTED_IN);
+                metadata.apply(
+                        new TopicConfigChanged(
+                                jobs.topicId(),
+                                "errors.deadletterqueue.group.enable",
+                                Optional.of("true")));
+            }
+            case METADATA_RESTORED -> restoreMetadata("jobs");
             case RESTORED ->
                     metadata.apply(
                             new TierChanged(
@@ -201,11 +288,16 @@ class UnrecordedJobsTest {
     }
 
     private long expireAll() {
-        PartitionLeader leader = node.leader("jobs");
+        return expireAll("jobs");
+    }
+
+    private long expireAll(String topic) {
+        PartitionLeader leader = node.leader(topic);
+        long end = leader.reads().logEndOffset();
         RetentionPolicy policy = new RetentionPolicy(1, -1);
         return leader.reads()
                 .holds()
-                .planRetention(leader, policy, asked -> asked.equals(policy) ? END : 0)
+                .planRetention(leader, policy, asked -> asked.equals(policy) ? end : 0)
                 .join()
                 .end();
     }
@@ -215,9 +307,13 @@ class UnrecordedJobsTest {
     }
 
     private void append(List<BatchRecord.Header> headers) {
+        append("jobs", headers);
+    }
+
+    private void append(String topic, List<BatchRecord.Header> headers) {
         RecordBatchBuilder batch = new RecordBatchBuilder(0);
         batch.append(Clock.system().epochMillis(), new byte[1], new byte[3_000], headers);
-        new StateLog(node.leader("jobs"), Clock.system())
+        new StateLog(node.leader(topic), Clock.system())
                 .append(batch.build(CompressionCodec.NONE))
                 .join();
     }

@@ -1,11 +1,18 @@
 package io.kq.broker.partition.files;
 
 import io.kq.metadata.image.HistoryPoint;
+import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
+import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.record.ControllerTerm;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.config.JobHolders;
+import io.kq.protocol.config.TopicConfig;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The newest position in the metadata log that a data directory has seen. It is used to detect that
@@ -15,25 +22,46 @@ import java.util.Set;
  * @param term the controller term of that batch; empty below {@code metadata.version} 10
  * @param replicas the local logs that this metadata assigned to the node, or whose deletion was
  *     pending
+ * @param topicsWithJobs the topics of those replicas that had recorded a scheduled job
  * @param refused whether the node has since detected a rollback and stopped
  */
 public record SeenMetadata(
         long sequence,
         Optional<ControllerTerm> term,
         Set<TopicIdPartition> replicas,
+        Set<UUID> topicsWithJobs,
         boolean refused) {
 
     public SeenMetadata {
         replicas = Set.copyOf(replicas);
+        topicsWithJobs = Set.copyOf(topicsWithJobs);
     }
 
-    public static SeenMetadata of(ClusterInfo cluster, Set<TopicIdPartition> replicas) {
-        long sequence = cluster.lastBatchSequence();
-        return new SeenMetadata(sequence, cluster.termAt(sequence), replicas, false);
+    public static SeenMetadata of(MetadataImage image, Set<TopicIdPartition> replicas) {
+        long sequence = image.cluster().lastBatchSequence();
+        Set<UUID> withJobs =
+                replicas.stream()
+                        .map(TopicIdPartition::topicId)
+                        .filter(id -> image.topic(id).filter(SeenMetadata::hasJobs).isPresent())
+                        .collect(Collectors.toSet());
+        return new SeenMetadata(
+                sequence, image.cluster().termAt(sequence), replicas, withJobs, false);
+    }
+
+    private static boolean hasJobs(TopicImage topic) {
+        return JobHolders.isHeld(
+                topic.configs().getOrDefault(TopicConfig.SHARE_RETENTION_HOLDERS.key(), ""));
+    }
+
+    /** The topics of an image that had jobs here, but do not record any. */
+    public Stream<TopicImage> lostHoldsIn(MetadataImage image) {
+        return topicsWithJobs.stream()
+                .flatMap(id -> image.topic(id).stream())
+                .filter(topic -> !hasJobs(topic));
     }
 
     public SeenMetadata asRefused() {
-        return new SeenMetadata(sequence, term, replicas, true);
+        return new SeenMetadata(sequence, term, replicas, topicsWithJobs, true);
     }
 
     public HistoryPoint.Verdict in(ClusterInfo current) {

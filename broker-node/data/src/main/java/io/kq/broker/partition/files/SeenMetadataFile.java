@@ -18,10 +18,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The file {@code seen-metadata} of a data directory: a line for the position, then a line for each
- * topic with the partitions that the node hosts. Blocking; one writer at a time.
+ * topic with the partitions that the node hosts, and the word {@code jobs} if it has some.
+ * Blocking; one writer at a time.
  */
 public final class SeenMetadataFile {
     private static final Logger LOG = LoggerFactory.getLogger(SeenMetadataFile.class);
+
+    private static final String JOBS = "jobs";
 
     private final ChecksummedFile file;
 
@@ -48,11 +51,16 @@ public final class SeenMetadataFile {
 
     private static SeenMetadata parse(List<String> lines) {
         Set<TopicIdPartition> replicas = new HashSet<>();
+        Set<UUID> withJobs = new HashSet<>();
         for (String line : lines.subList(1, lines.size())) {
             String[] fields = line.split(" ", -1);
             UUID topicId = UUID.fromString(fields[0]);
             for (int i = 1; i < fields.length; i++) {
-                replicas.add(new TopicIdPartition(topicId, Integer.parseInt(fields[i])));
+                if (fields[i].equals(JOBS)) {
+                    withJobs.add(topicId);
+                } else {
+                    replicas.add(new TopicIdPartition(topicId, Integer.parseInt(fields[i])));
+                }
             }
         }
         String[] position = lines.get(0).split(" ", -1);
@@ -65,7 +73,11 @@ public final class SeenMetadataFile {
                                         Long.parseLong(position[3]),
                                         Long.parseLong(position[4])));
         return new SeenMetadata(
-                Long.parseLong(position[0]), term, replicas, Boolean.parseBoolean(position[1]));
+                Long.parseLong(position[0]),
+                term,
+                replicas,
+                withJobs,
+                Boolean.parseBoolean(position[1]));
     }
 
     /**
@@ -82,7 +94,9 @@ public final class SeenMetadataFile {
         List<String> lines = new ArrayList<>();
         String term = seen.term().map(SeenMetadataFile::format).orElse("");
         lines.add(seen.sequence() + " " + seen.refused() + term);
-        topics.values().forEach(line -> lines.add(line.toString()));
+        topics.forEach(
+                (id, line) ->
+                        lines.add(line + (seen.topicsWithJobs().contains(id) ? " " + JOBS : "")));
         try {
             file.write(lines);
         } catch (IOException e) {

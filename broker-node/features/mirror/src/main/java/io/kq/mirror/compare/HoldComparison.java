@@ -5,11 +5,14 @@ import io.kq.broker.share.HoldPolicy;
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.sync.Names;
 import io.kq.mirror.sync.Round;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
+import io.kq.protocol.mirror.MirrorSelection;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +26,17 @@ final class HoldComparison {
     /** Those in which a share group with delays has a position. */
     private final Set<String> queueTopics = new HashSet<>();
 
+    /** Whether the mirror leaves groups out, and the source's topics do not name their holders. */
+    private final boolean mayMissUnnamedGroups;
+
     HoldComparison(Round round) {
         this.round = round;
+        MirrorSelection selection = round.link().selection();
+        boolean copiesAllGroups =
+                selection.groups().isEmpty()
+                        && selection.excludedGroups().isEmpty()
+                        && !round.skips(MirrorSelection.Part.GROUP_CONFIGS);
+        this.mayMissUnnamedGroups = !copiesAllGroups && round.source().hasUnrecordedHolds();
         round.target()
                 .image()
                 .groupConfigs()
@@ -49,7 +61,34 @@ final class HoldComparison {
     Optional<String> shorterThan(Map<String, String> source, TopicImage copy) {
         HoldPolicy policy =
                 HoldPolicy.of(copy, round.target().image(), round.local().retentionHoldMillis());
-        return difference(source, policy, () -> unrecordedHold(source, copy.name()));
+        return difference(
+                source,
+                policy,
+                () -> queueTopics.contains(copy.name()) ? holdOnSource(source, copy.name()) : 0);
+    }
+
+    /** Empty unless the source keeps the topic's jobs for a group that the mirror leaves out. */
+    Optional<String> missingGroups(Map<String, String> source, String topic) {
+        Optional<JobHolders> stored =
+                JobHolders.parse(TopicConfig.SHARE_RETENTION_HOLDERS.text(source));
+        if (stored.isPresent()) {
+            return missingGroups(source, stored.get(), round.link().selection());
+        }
+        return mayMissUnnamedGroups
+                        && !queueTopics.contains(topic)
+                        && holdOnSource(source, topic) > 0
+                ? Optional.of("a share group with delays")
+                : Optional.empty();
+    }
+
+    private static Optional<String> missingGroups(
+            Map<String, String> source, JobHolders holders, MirrorSelection selection) {
+        List<String> missing =
+                holders.groups().stream().filter(Names.groups(selection).negate()).toList();
+        return missing.isEmpty()
+                        || TopicConfig.SHARE_RETENTION_HOLD_MS.number(source) == QueueHolds.OFF
+                ? Optional.empty()
+                : Optional.of("share group '" + String.join("', '", missing) + "'");
     }
 
     /** Pure. {@code unrecorded} supplies the hold of a source topic that has recorded none. */
@@ -82,10 +121,7 @@ final class HoldComparison {
     }
 
     /** Release 0.5.0 records no hold on its topics, but tells how long a job lives. */
-    private long unrecordedHold(Map<String, String> source, String topic) {
-        if (!queueTopics.contains(topic)) {
-            return 0;
-        }
+    private long holdOnSource(Map<String, String> source, String topic) {
         long lifetime = round.source().jobLifetime(topic).map(Duration::toMillis).orElse(0L);
         if (TopicConfig.CLEANUP_POLICY.includes(source, "compact")) {
             return lifetime > TopicConfig.MIN_COMPACTION_LAG_MS.number(source) ? lifetime : 0;

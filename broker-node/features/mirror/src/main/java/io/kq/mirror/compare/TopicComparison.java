@@ -47,6 +47,12 @@ record TopicComparison(Round round, List<String> topics) {
             List<String> shorter = new ArrayList<>(here.shorterThan(there));
             if (withConfigs) {
                 holds.shorterThan(there.configs(), requireNonNull(copy)).ifPresent(shorter::add);
+                List<String> leftOut = holds.missingGroups(there.configs(), name).stream().toList();
+                report(
+                        Deviation.RETENTION,
+                        name,
+                        "has jobs of groups that are not copied",
+                        leftOut);
             }
             report(Deviation.RETENTION, name, "loses records earlier", shorter);
         }

@@ -56,6 +56,11 @@ public interface RemoteCluster extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether the source holds jobs without naming their groups in its topics' configs. */
+    default boolean hasUnrecordedHolds() {
+        return false;
+    }
+
     /** With what Kafka's protocol leaves out. Empty unless the file sets {@code kq.copy.users}. */
     Optional<ClusterBackup.Rules> exportRules();
 

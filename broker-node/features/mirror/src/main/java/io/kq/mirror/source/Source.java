@@ -170,6 +170,13 @@ public final class Source implements RemoteCluster {
         return cancellation.await(kqAdmin().shareGroups().schedulingLimits(topic)).delayMax();
     }
 
+    @Override
+    public boolean hasUnrecordedHolds() {
+        int level = kafkaAdmin().kqLevel();
+        return Capability.RETENTION_HOLDS.isSupportedAt(level)
+                && !Capability.RECORDED_JOB_HOLDS.isSupportedAt(level);
+    }
+
     private CompletableFuture<SourceGroup> readPositions(SourceGroup group) {
         return completedFuture(group.id())
                 .thenCompose(id -> kqAdmin().shareGroups().positions(id))

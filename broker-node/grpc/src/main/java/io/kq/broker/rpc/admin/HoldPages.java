@@ -4,7 +4,9 @@ import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.HoldStatus;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.Resource;
+import io.kq.broker.share.HoldPolicy;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.DescribeHoldsResponse;
 import io.kq.v1.PartitionHold;
@@ -91,8 +93,7 @@ record HoldPages(PartitionPage page, RequestContext context) {
                                     + " "
                                     + topic
                             : "kq cluster health";
-            case UNCLAIMED_JOBS ->
-                    "kq configs --alter " + topic + " --add-config share.retention.holders=none";
+            case UNCLAIMED_JOBS -> unclaimedRelease(hold, topic);
             case MIRROR ->
                     "kq mirror "
                             + (page.topic().isReadOnly() ? "describe " : "resume ")
@@ -110,6 +111,21 @@ record HoldPages(PartitionPage page, RequestContext context) {
         };
     }
 
+    private String unclaimedRelease(Hold hold, String topicOption) {
+        // The mirror would undo a change of a read-only copy's configs.
+        if (page.topic().isReadOnly()) {
+            return "kq mirror verify " + page.topic().mirror().orElseThrow().mirror();
+        }
+        // A search that has failed has recorded no jobs that could be released.
+        boolean recorded = JobHolders.isHeld(HoldPolicy.storedText(page.topic()));
+        return "kq configs --alter "
+                + topicOption
+                + " --add-config "
+                + (recorded || hold.isKnown()
+                        ? "share.retention.holders=none"
+                        : "share.retention.hold.ms=-1");
+    }
+
     private String otherReplicas(int partition, String brokerId) {
         return page.topic().partitions().get(partition).replicas().stream()
                 .map(String::valueOf)
@@ -117,11 +133,12 @@ record HoldPages(PartitionPage page, RequestContext context) {
                 .collect(Collectors.joining(","));
     }
 
-    private static String consequence(Hold hold) {
+    private String consequence(Hold hold) {
         return switch (hold.kind()) {
             case SHARE_GROUP ->
                     hold.isKnown() ? "The group's unfinished jobs in this topic never run." : "";
-            case UNCLAIMED_JOBS -> "The topic's unclaimed jobs never run.";
+            case UNCLAIMED_JOBS ->
+                    page.topic().isReadOnly() ? "" : "The topic's unclaimed jobs never run.";
             case BACKUP ->
                     "Deletes the topic's backup, so it cannot be restored. Otherwise the hold ends"
                             + " with the next restore point.";

@@ -352,7 +352,7 @@ class ScheduledJobsIT {
     }
 
     @Test
-    void aRestoredTopicFindsTheJobsThatItsOriginalNeverRecorded() throws Exception {
+    void aRestoredTopicKeepsTheJobsThatItsOriginalDidNotHold() throws Exception {
         String hold = "share.retention.hold.ms";
         JobQueue queue =
                 new JobQueue(cluster, admin, "unrecorded")

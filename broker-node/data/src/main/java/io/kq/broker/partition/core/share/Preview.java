@@ -18,19 +18,30 @@ public record Preview(long start, long end, List<Entry> entries) {
      *
      * @param deliverAtMillis from its header, 0 without one, {@link DeliveryTime#MALFORMED} or
      *     {@link #UNDECODABLE}
+     * @param deadLetter whether its delivery time is only a copy from the job that failed
      */
     public record Entry(
-            long offset, long timestampMillis, long deliverAtMillis, @Nullable RecordKey key) {
+            long offset,
+            long timestampMillis,
+            long deliverAtMillis,
+            @Nullable RecordKey key,
+            boolean deadLetter) {
 
         /** The delivery time of a record whose batch cannot be decoded. */
         public static final long UNDECODABLE = -2;
 
+        public Entry(
+                long offset, long timestampMillis, long deliverAtMillis, @Nullable RecordKey key) {
+            this(offset, timestampMillis, deliverAtMillis, key, false);
+        }
+
         /**
-         * Whether the record has a delivery time header. A malformed one counts, because a group
-         * must still process that record to turn it into a dead letter.
+         * Whether the record has a delivery time of its own. A malformed one counts, because a
+         * group must still process that record to turn it into a dead letter.
          */
         public boolean isScheduled() {
-            return deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED;
+            return !deadLetter
+                    && (deliverAtMillis > 0 || deliverAtMillis == DeliveryTime.MALFORMED);
         }
     }
 

@@ -15,8 +15,7 @@ import java.util.Map;
  * @param chosenDelays whether members have chosen retry delays since the group's backoff was last
  *     on
  * @param holders the principals of the acquired ranges' members, by member id; empty: not known
- * @param skipped the records that the group passed over at its start, if the topic has scheduled
- *     records
+ * @param skipped the records that the group passed over at its start
  */
 public record ShareSnapshot(
         long endOffset,
@@ -36,7 +35,21 @@ public record ShareSnapshot(
      *     Otherwise retention keeps those for another group.
      */
     public record Skipped(long endOffset, boolean exceptJobs) {
+        /** The group was given its offset, or started below {@code metadata.version} 10. */
         public static final Skipped NONE = new Skipped(0, false);
+
+        /** The group is known to have passed over no job. */
+        public static final Skipped NO_JOBS = new Skipped(0, true);
+
+        /** The group passed over all records before the offset, which may include jobs. */
+        public static Skipped before(long offset) {
+            return offset == 0 ? NO_JOBS : new Skipped(offset, false);
+        }
+
+        /** The group never delivers the jobs before this offset. */
+        public long jobsEnd() {
+            return exceptJobs ? 0 : endOffset;
+        }
 
         /** Makes the skipped records look like offsets without a record. */
         Preview hideIn(Preview preview) {
@@ -76,6 +89,22 @@ public record ShareSnapshot(
     public static ShareSnapshot startingAt(long offset, int leaderEpoch, Skipped skipped) {
         return new ShareSnapshot(
                 offset, leaderEpoch, List.of(), ShareTotals.ZERO, 0, 0, false, Map.of(), skipped);
+    }
+
+    /**
+     * Returns the offset before which a group that started where {@code share.auto.offset.reset}
+     * chose may have skipped jobs. If the snapshot does not record that start, this is the highest
+     * start that leaves room for the records that the group has counted since. It is too high by
+     * the number of offsets without a record, such as transaction markers.
+     */
+    public long skippedJobsEnd() {
+        if (!skipped.equals(Skipped.NONE)) {
+            return skipped.jobsEnd();
+        }
+        long finished =
+                totals.accepted() + totals.deadLettered() + totals.archived() + totals.deleted();
+        long unfinished = parked + ranges.stream().mapToLong(Range::count).sum();
+        return Math.max(0, endOffset - finished - unfinished);
     }
 
     /** The end of the offsets that the snapshot describes, including skipped ones. */
