@@ -17,7 +17,7 @@ spec:
   updateStrategy:
     type: OnDelete
     # Clears the default of a StatefulSet that was created without a strategy; the API server rejects it with OnDelete.
-    # Server-side apply cannot clear it: docs/deploy/kubernetes.md has a one-time patch for that.
+    # Server-side apply cannot clear it: docs/reference/upgrade-notes.md has a one-time patch for that.
     rollingUpdate: null
   minReadySeconds: 10
   # The data outlives the cluster: deleting it is a step of its own.
