@@ -12,6 +12,7 @@
 phases=(install test delete-pod upgrade replace-volume scale-out scale-in reinstall purge kustomize)
 own_target=$kube_context
 context=${kube_context:-guest}
+if [[ -n $own_target ]]; then needs_archive=''; fi
 
 group_start() {
   export KUBECACHEDIR=$state/cache HELM_CACHE_HOME=$state/helm HELM_CONFIG_HOME=$state/helm HELM_DATA_HOME=$state/helm
@@ -24,6 +25,7 @@ group_start() {
     image=kq:$version kcat_image=localhost/kcat:local
     start_cluster && create_namespace && claim_class_archives >/dev/null || return
   fi
+  start_client || return
   kcat_in_pod=(kubectl --context "$context" --namespace "$namespace" exec -i client -- kcat -b kq:9092)
   records_kcat=("${kcat_in_pod[@]}" -F /etc/client/kcat.conf)
 }
@@ -37,21 +39,34 @@ group_logs() {
 
 group_remove() { remove_namespace; }
 
+# under_load COMMAND: after a resumed run's boot, the nodes may still be starting.
+under_load() {
+  expect_ready_without_restarts 3
+  under_writes orders 3 "$1"
+}
+
+records_round_trip() {
+  step "Write to $1, and read it back"
+  records_start "$1" 3
+  records_stop "$1"
+  records_verify "$1"
+}
+
 phase_install() {
-  step "Create the Secrets and the client"
+  step "Create the Secrets"
   create_tls_secrets
   create_client_secrets
-  start_client
   step "helm install"
   release 3 -f "$suite/kubernetes/provision-values.yaml"
   expect_ready_without_restarts 3
   step "The heap follows the memory limit"
   expect_heap kq-0 1024
-  under_writes orders 3 true
+  records_round_trip orders
 }
 
 phase_test() {
   step "helm test"
+  expect_ready_without_restarts 3
   helm_kq test kq --logs --timeout 30m
 }
 
@@ -61,7 +76,7 @@ delete_pod() {
   expect_ready_without_restarts 3
 }
 
-phase_delete_pod() { under_writes orders 3 delete_pod; }
+phase_delete_pod() { under_load delete_pod; }
 
 upgrade_release() {
   local before
@@ -75,7 +90,7 @@ upgrade_release() {
 
 phase_upgrade() {
   create_kerberos_secret
-  under_writes orders 3 upgrade_release
+  under_load upgrade_release
   step "The heap has grown with the memory limit"
   expect_heap kq-0 1280
   step "The node can read its keytab"
@@ -96,7 +111,7 @@ replace_volume() {
   within 900 kube exec kq-0 -- kq cluster health
 }
 
-phase_replace_volume() { under_writes orders 3 replace_volume; }
+phase_replace_volume() { under_load replace_volume; }
 
 scale_out() {
   step "helm upgrade to four nodes"
@@ -106,7 +121,7 @@ scale_out() {
   within 900 has_replica_in_sync 3
 }
 
-phase_scale_out() { under_writes orders 3 scale_out; }
+phase_scale_out() { under_load scale_out; }
 
 scale_in() {
   step "The chart refuses to remove a node that has replicas"
@@ -121,7 +136,7 @@ scale_in() {
   [[ $(kube get pod kq-3 --ignore-not-found) == '' ]] || fail "kq-3 still exists"
 }
 
-phase_scale_in() { under_writes orders 3 scale_in; }
+phase_scale_in() { under_load scale_in; }
 
 phase_reinstall() {
   uninstall
@@ -129,7 +144,7 @@ phase_reinstall() {
   release 3
   expect_ready_without_restarts 3
   records_verify orders
-  under_writes orders 3 true
+  records_round_trip orders
 }
 
 phase_purge() {
@@ -143,7 +158,6 @@ phase_purge() {
 # The base cannot be applied by itself. overlays/dev adds the least to it.
 phase_kustomize() {
   local records_kcat=("${kcat_in_pod[@]}")
-  start_client
   step "kubectl apply -k"
   write_overlay "$state/overlay"
   kube apply -k "$state/overlay"
@@ -151,7 +165,7 @@ phase_kustomize() {
   PATH=${kq%/*}:$PATH "$checkout/deploy/k8s/roll.sh" --timeout 1800 --context "$context" -n "$namespace"
   expect_ready_without_restarts 3
   kube exec kq-0 -- kq topics --create --if-not-exists --topic plain --partitions 3
-  under_writes plain 3 true
+  records_round_trip plain
   step "kubectl delete -k"
   kube delete -k "$state/overlay"
   kube wait --for=delete pod/kq-{0,1,2} --timeout 15m

@@ -169,6 +169,8 @@ start_cluster() {
   step "Start the control plane"
   make_cluster_credentials && start_control_plane || return
   step "Boot the guest"
+  # The pods of an earlier boot would come back with restarts, which the phases count as failures.
+  process_runs qemu || quietly kubectl delete pods --all --all-namespaces --force
   write_node_files && guest_boot || return
   step "Import the image, and start the kubelet"
   start_node && storage_objects | kubectl apply -f - >/dev/null

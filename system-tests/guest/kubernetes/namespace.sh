@@ -73,9 +73,8 @@ spec: {storageClassName: class-archives, accessModes: [ReadOnlyMany], resources:
 END
 }
 
-# A pod that has ended, for example with a reboot of its node, is replaced.
+# Its Secret appears in the pod once the install phase has created it.
 start_client() {
-  kube delete pod --field-selector metadata.name=client,status.phase=Failed >/dev/null
   kube apply -f - >/dev/null <<END
 apiVersion: v1
 kind: Pod
@@ -92,5 +91,5 @@ spec:
       volumeMounts: [{name: client, mountPath: /etc/client}]
   volumes: [{name: client, secret: {secretName: client, optional: true}}]
 END
-  kube wait --for=condition=Ready pod/client --timeout 10m
+  kube wait --for=condition=Ready pod/client --timeout 10m >/dev/null
 }

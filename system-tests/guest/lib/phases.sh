@@ -4,6 +4,7 @@
 #   phases        their names, in order
 #   phase_NAME    a function for each, with _ for -. It runs in a subshell under `set -e`, and must be repeatable.
 #   own_target    optional: the user's context, if an option has named one for this group
+#   needs_archive optional: empty if the group tests no archive, so that none is built
 #   group_start   optional: starts what the phases need, unless it still runs. Variables that it sets reach the phases.
 #   group_logs    optional: saves logs in $state/logs, after each phase
 #   group_remove  optional: removes what the group has made in the user's context, after the last phase or with --fresh
@@ -104,7 +105,7 @@ run_group() {
   trap 'exit 130' INT TERM
   if ((${#due[@]} == 0)); then return; fi
 
-  prepare_archive
+  if [[ -n $needs_archive ]]; then prepare_archive; fi
   if_defined group_start || return
   for phase in "${due[@]}"; do
     run_phase "$phase"
@@ -116,7 +117,7 @@ run_group() {
 
 # visit_group NAME: does the action of run.sh for this group. It needs a subshell of its own.
 visit_group() {
-  group=$1 own_target=''
+  group=$1 own_target='' needs_archive=true
   # shellcheck source=/dev/null
   . "$suite/groups/$group.sh"
   if [[ -n $docker_context$kube_context && -z $own_target ]]; then
