@@ -13,6 +13,7 @@ import io.kq.broker.feature.HttpAccess;
 import io.kq.broker.feature.NodeEnvironment;
 import io.kq.broker.feature.StopSequence;
 import io.kq.broker.feature.StopSequence.Stage;
+import io.kq.broker.health.Finding;
 import io.kq.broker.health.NodeReport;
 import io.kq.broker.health.UserFindings;
 import io.kq.broker.kafka.security.sasl.KafkaAuthenticator;
@@ -39,6 +40,7 @@ import io.kq.metadata.record.DecoySecret;
 import io.kq.runtime.Clock;
 import io.kq.runtime.EventLoop;
 import io.kq.runtime.RandomSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +102,10 @@ final class NodeAccess {
                                         clock,
                                         RandomSource.secure()))
                         : Optional.empty();
-        tickets = TicketVerifiers.open(node.config().settings(), listeners, clock);
+        tickets =
+                TicketVerifiers.open(
+                        node.config().settings(), listeners, node.config().dataDirectory(), clock);
+        stop.add(Stage.REST, "Kerberos", tickets);
         for (ListenerSecurity listener : listeners.clients()) {
             ofClients.put(
                     listener.name(), authenticator(listener, trust(tls.client(listener.name()))));
@@ -154,20 +159,15 @@ final class NodeAccess {
     }
 
     NodeReport addFindings(NodeReport report) {
-        return report.withFindings(
-                Stream.concat(
-                                verifiers().stream()
-                                        .flatMap(verifier -> verifier.problem().stream())
-                                        .map(
-                                                cause ->
-                                                        UserFindings.ofTokenKeys(
-                                                                report.nodeId(), cause)),
-                                tickets.problems().stream()
-                                        .map(
-                                                cause ->
-                                                        UserFindings.ofKeytab(
-                                                                report.nodeId(), cause)))
-                        .toList());
+        int nodeId = report.nodeId();
+        List<Finding> findings = new ArrayList<>();
+        verifiers().stream()
+                .flatMap(verifier -> verifier.problem().stream())
+                .forEach(cause -> findings.add(UserFindings.ofTokenKeys(nodeId, cause)));
+        tickets.problems().forEach(cause -> findings.add(UserFindings.ofKeytab(nodeId, cause)));
+        tickets.missingKeys()
+                .forEach(cause -> findings.add(UserFindings.ofOutdatedKeytab(nodeId, cause)));
+        return report.withFindings(findings);
     }
 
     private ClientAuthenticator authenticator(

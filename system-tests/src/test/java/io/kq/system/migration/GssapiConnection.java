@@ -76,11 +76,7 @@ final class GssapiConnection implements AutoCloseable {
     Optional<SaslAuthenticateResponseData> logIn(Exchange exchange) throws IOException {
         byte[] token = exchange.ticket();
         while (true) {
-            Optional<SaslAuthenticateResponseData> response =
-                    call(new SaslAuthenticateRequest(
-                                    new SaslAuthenticateRequestData().setAuthBytes(token),
-                                    (short) 1))
-                            .map(one -> (SaslAuthenticateResponseData) one.data());
+            Optional<SaslAuthenticateResponseData> response = authenticate(token);
             if (response.isEmpty()
                     || response.get().errorCode() != 0
                     || exchange.client().isComplete()) {
@@ -88,6 +84,13 @@ final class GssapiConnection implements AutoCloseable {
             }
             token = exchange.client().evaluateChallenge(response.get().authBytes());
         }
+    }
+
+    /** Sends one message of the exchange. */
+    Optional<SaslAuthenticateResponseData> authenticate(byte[] token) throws IOException {
+        SaslAuthenticateRequestData request = new SaslAuthenticateRequestData().setAuthBytes(token);
+        return call(new SaslAuthenticateRequest(request, (short) 1))
+                .map(one -> (SaslAuthenticateResponseData) one.data());
     }
 
     /** Logs in after SaslHandshake v0, and sends a request in one write with the last token. */

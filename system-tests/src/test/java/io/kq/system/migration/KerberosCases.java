@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.FreePorts;
+import io.kq.system.harness.Kdc;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import io.kq.system.harness.Window;
@@ -57,6 +58,9 @@ abstract class KerberosCases {
     /** Of the tests that wait for something to grow old, which the others give time to. */
     static final int LAST = Order.DEFAULT + 1;
 
+    /** Short, so that a test can wait until a token is too old. */
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(20);
+
     private static final Duration REAUTHENTICATION = Duration.ofSeconds(20);
 
     final int port = FreePorts.row(4);
@@ -83,7 +87,7 @@ abstract class KerberosCases {
         directory = temporary;
         brokerKeytab = directory.resolve("broker.keytab");
         usersKeytab = directory.resolve("users.keytab");
-        kdc = new Kdc(directory);
+        kdc = new Kdc(directory, CLOCK_SKEW);
         open.push(kdc);
         kdc.create(brokerKeytab, "other/localhost", "kafka/localhost", "HTTP/localhost");
         kdc.create(usersKeytab, "admin", "alice", "alice/laptop", "alice/cron");
@@ -236,7 +240,7 @@ abstract class KerberosCases {
      * Waits until a token from before the broker's start is older than the permitted clock skew.
      */
     Exchange tooOldExchange() {
-        awaitAge(createdAt, Kdc.CLOCK_SKEW);
+        awaitAge(createdAt, CLOCK_SKEW);
         return oldExchange;
     }
 

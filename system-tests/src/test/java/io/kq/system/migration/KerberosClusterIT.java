@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.kq.client.KqProducer;
 import io.kq.embedded.EmbeddedKq;
 import io.kq.runtime.FreePorts;
+import io.kq.system.harness.Kdc;
 import io.kq.system.migration.GssapiConnection.Exchange;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,34 +2,28 @@ package io.kq.system.migration;
 
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.migration.Credentials.succeed;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static io.kq.system.migration.Negotiate.withHost;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import io.kq.client.ClientConfig;
 import io.kq.client.KqAdmin;
 import io.kq.client.KqProducer;
 import io.kq.client.ProducerRecord;
+import io.kq.client.admin.HealthReport;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.kerberos.KerberosLogin;
 import io.kq.protocol.kerberos.KerberosTokens;
 import io.kq.protocol.rpc.CallHeaders;
+import io.kq.system.harness.Kdc;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
 import io.kq.system.harness.Window;
 import io.kq.system.migration.GssapiConnection.Exchange;
-import io.kq.v1.ClusterServiceGrpc;
-import io.kq.v1.GetMetadataRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -37,9 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.security.auth.Subject;
-import org.ietf.jgss.GSSContext;
-import org.ietf.jgss.GSSManager;
-import org.ietf.jgss.GSSName;
 import org.ietf.jgss.Oid;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -129,38 +120,12 @@ class KerberosIT extends KerberosCases {
     }
 
     private String token(String service, Oid mechanism, boolean hasBinding) throws Exception {
-        PrivilegedExceptionAction<byte[]> create =
-                () -> {
-                    GSSManager manager = GSSManager.getInstance();
-                    GSSName name =
-                            manager.createName(
-                                    service + "@localhost", GSSName.NT_HOSTBASED_SERVICE);
-                    GSSContext context = manager.createContext(name, mechanism, null, 0);
-                    if (hasBinding) {
-                        context.setChannelBinding(KerberosTokens.grpcBinding());
-                    }
-                    return context.initSecContext(new byte[0], 0, 0);
-                };
-        return CallHeaders.NEGOTIATE
-                + Base64.getEncoder()
-                        .encodeToString(Subject.doAs(kdc.logIn(usersKeytab, "alice"), create));
+        Subject alice = kdc.logIn(usersKeytab, "alice");
+        return Negotiate.header(Negotiate.token(alice, service, mechanism, hasBinding));
     }
 
     private boolean callOverGrpc(String authorization) {
-        ManagedChannel channel =
-                Grpc.newChannelBuilderForAddress(
-                                "127.0.0.1", port, InsecureChannelCredentials.create())
-                        .build();
-        Metadata headers = new Metadata();
-        headers.put(CallHeaders.AUTHORIZATION, authorization);
-        try {
-            return ClusterServiceGrpc.newBlockingStub(channel)
-                    .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                    .getMetadata(GetMetadataRequest.getDefaultInstance())
-                    .hasCluster();
-        } finally {
-            channel.shutdownNow();
-        }
+        return Negotiate.callOverGrpc(port, authorization);
     }
 
     @Test
@@ -212,17 +177,11 @@ class KerberosIT extends KerberosCases {
         Exchange exchange = exchange("alice");
         assertThat(topicsOf(exchange)).containsExactly("alice");
         for (String host : List.of("localhos1", "LOCALHOST")) {
-            String header =
-                    CallHeaders.NEGOTIATE
-                            + Base64.getEncoder().encodeToString(withHost(used, host));
+            String header = Negotiate.header(withHost(used, host));
             assertThatThrownBy(() -> callOverGrpc(header)).hasMessageContaining("no key of that");
             Exchange again = new Exchange(exchange.client(), withHost(exchange.ticket(), host));
             assertThat(logIn(again).orElseThrow().errorMessage()).contains("no key of that");
         }
-    }
-
-    private static byte[] withHost(byte[] token, String host) {
-        return new String(token, ISO_8859_1).replace("localhost", host).getBytes(ISO_8859_1);
     }
 
     @Test
@@ -320,6 +279,8 @@ class KerberosIT extends KerberosCases {
 
     @Test
     void clientsRetryUntilTheNodeHasTheNewKey() throws Exception {
+        KqAdmin withOldTicket = admin(keytab("admin"));
+        eventually("no key is missing", () -> !health(withOldTicket).contains("keytab_outdated"));
         Path next = Files.copy(brokerKeytab, directory.resolve("next.keytab"));
         kdc.addNewKey(next, "kafka/localhost");
         Exchange early = exchange("alice");
@@ -331,10 +292,18 @@ class KerberosIT extends KerberosCases {
         } catch (RuntimeException rejected) {
             reason = rejected.getMessage();
         }
+        eventually("health reports it", () -> health(withOldTicket).contains("keytab_outdated"));
         Files.write(brokerKeytab, Files.readAllBytes(next));
         assertThat(pending.get()).containsExactly("alice");
         assertThat(response).isEmpty();
         assertThat(reason).contains("the keytab is out of date");
+        eventually("the finding ends", () -> !health(withOldTicket).contains("keytab_outdated"));
+    }
+
+    private static List<String> health(KqAdmin admin) {
+        return admin.healthReport().join().findings().stream()
+                .map(HealthReport.Finding::code)
+                .toList();
     }
 
     @Test

@@ -72,6 +72,7 @@ public enum FindingKind {
     CLIENTS_TOO_OLD(Severity.NOTE, Area.NODES),
     TOKEN_KEYS_UNUSABLE(Severity.NOTE, Area.NODES),
     KEYTAB_UNUSABLE(Severity.NOTE, Area.NODES),
+    KEYTAB_OUTDATED(Severity.NOTE, Area.NODES),
     STORE_NEARLY_FULL(Severity.NOTE, Area.NODES),
     REMOTE_STORAGE_READ_ONLY(Severity.NOTE, Area.DISKS),
     TOPICS_UNPROTECTED(Severity.NOTE, Area.DISKS),

@@ -43,6 +43,16 @@ public final class UserFindings {
                 "replace the keytab, and check it with klist -k");
     }
 
+    /** The KDC has a newer key than a node. A note, because any client can claim that. */
+    public static Finding ofOutdatedKeytab(int nodeId, String cause) {
+        return Finding.of(
+                FindingKind.KEYTAB_OUTDATED,
+                1,
+                "On node " + nodeId + ", " + cause + ".",
+                "Clients with new tickets cannot log in there, and retry.",
+                "compare kvno with klist -k, and add the new key to the keytab");
+    }
+
     /** A node cannot load an identity provider's keys. The cluster itself is healthy. */
     public static Finding ofTokenKeys(int nodeId, String cause) {
         return Finding.of(

@@ -5,6 +5,7 @@ import io.kq.broker.listener.KerberosRules;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,12 @@ final class ServiceKeys {
 
     private static final int PRINCIPALS_SHOWN = 5;
 
+    /** Clients retry much sooner. Anybody can claim a key version, so the claim must lapse. */
+    private static final Duration CLAIM_LIFETIME = Duration.ofMinutes(1);
+
+    /** A ticket that named a newer key than the keytab had. */
+    private record Claim(TicketLabel ticket, long atNanos) {}
+
     private final KerberosRules rules;
     private final String defaultRealm;
 
@@ -23,6 +30,7 @@ final class ServiceKeys {
 
     private volatile List<KerberosKey> keys = List.of();
     private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<Claim> lastClaim = Optional.empty();
 
     ServiceKeys(KerberosRules rules, String defaultRealm) {
         this.rules = rules;
@@ -37,6 +45,36 @@ final class ServiceKeys {
     /** Why the last {@link #refresh} found no keys, as a clause. Any thread. */
     Optional<String> problem() {
         return problem;
+    }
+
+    /** Takes a ticket that could not be verified. Any thread. */
+    void noteFailed(TicketLabel ticket, long nowNanos) {
+        if (isNewer(ticket)) {
+            lastClaim = Optional.of(new Claim(ticket, nowNanos));
+        }
+    }
+
+    /** Which key recent tickets have needed and the keytab still lacks, as a clause. Any thread. */
+    Optional<String> missingKey(long nowNanos) {
+        return lastClaim
+                .filter(claim -> nowNanos - claim.atNanos() < CLAIM_LIFETIME.toNanos())
+                .map(Claim::ticket)
+                .filter(this::isNewer)
+                .map(
+                        ticket ->
+                                "clients have tickets for key version "
+                                        + ticket.keyVersion()
+                                        + " of "
+                                        + ticket.service()
+                                        + ", but the keytab "
+                                        + rules.keytab()
+                                        + " has only older ones");
+    }
+
+    private boolean isNewer(TicketLabel ticket) {
+        return keys.stream()
+                .filter(key -> key.getPrincipal().getName().equals(ticket.service()))
+                .allMatch(key -> key.getVersionNumber() < ticket.keyVersion());
     }
 
     /**

@@ -14,8 +14,9 @@ import java.util.Optional;
  *
  * @param service the principal that the ticket is for, as the JDK spells it; any text
  * @param keyVersion zero: the ticket has none
+ * @param authenticator the ciphertext that follows the ticket, which differs in each token
  */
-record TicketLabel(String service, int keyVersion) {
+record TicketLabel(String service, int keyVersion, ByteBuffer authenticator) {
 
     private static final int CHARACTERS_MAX = 255;
 
@@ -43,7 +44,8 @@ record TicketLabel(String service, int keyVersion) {
             if (in.getShort() != AP_REQ_TOKEN_ID) {
                 return Optional.empty();
             }
-            ByteBuffer ticket = enter(in, AP_REQ, SEQUENCE, FIELD + 3, TICKET, SEQUENCE);
+            ByteBuffer request = enter(in, AP_REQ, SEQUENCE);
+            ByteBuffer ticket = enter(request, FIELD + 3, TICKET, SEQUENCE);
             String realm = UTF_8.decode(enter(ticket, FIELD + 1, TEXT)).toString();
             ByteBuffer name = enter(ticket, FIELD + 2, SEQUENCE, FIELD + 1, SEQUENCE);
             List<String> components = new ArrayList<>();
@@ -53,7 +55,8 @@ record TicketLabel(String service, int keyVersion) {
             return Optional.of(
                     new TicketLabel(
                             String.join("/", components) + "@" + realm,
-                            keyVersion(enter(ticket, FIELD + 3, SEQUENCE))));
+                            keyVersion(enter(ticket, FIELD + 3, SEQUENCE)),
+                            enter(request, FIELD + 4, SEQUENCE, FIELD + 2, OCTETS)));
         } catch (BufferUnderflowException malformed) {
             return Optional.empty();
         }

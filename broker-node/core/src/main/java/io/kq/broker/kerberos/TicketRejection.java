@@ -24,6 +24,10 @@ final class TicketRejection {
                         + " for this host.");
     }
 
+    static RejectedException replay() {
+        return retriable("The Kerberos token is a replay: each one works only once.");
+    }
+
     static RejectedException unknownService(TicketLabel ticket) {
         return permanent(
                 "The Kerberos ticket is for "
@@ -46,7 +50,7 @@ final class TicketRejection {
                     retriable(
                             "The Kerberos ticket is not valid yet: the node's clock is behind the"
                                     + " KDC's.");
-            case "34" -> retriable("The Kerberos token is a replay: each one works only once.");
+            case "34" -> replay();
             case "37" ->
                     retriable(
                             "The clocks of the client and the node differ by more than clockskew in"

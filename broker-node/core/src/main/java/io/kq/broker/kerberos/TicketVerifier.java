@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Verifies the Kerberos tickets of one listener. Every method throws a {@link RejectedException}
- * for a client that it does not accept. Any thread; never blocks.
+ * for a client that it does not accept. Any thread; waits only for {@link UsedTokens}.
  */
 public final class TicketVerifier {
 
@@ -57,6 +57,7 @@ public final class TicketVerifier {
     private final boolean isHttp;
     private final TicketBudget headerTokens;
     private final TicketBudget saslTokens;
+    private final Optional<UsedTokens> used;
     private final TokenBucket warnings;
     private final Clock clock;
 
@@ -80,6 +81,7 @@ public final class TicketVerifier {
             boolean isHttp,
             TicketBudget headerTokens,
             TicketBudget saslTokens,
+            Optional<UsedTokens> used,
             Clock clock) {
         this.rules = rules;
         this.defaultRealm = defaultRealm;
@@ -87,6 +89,7 @@ public final class TicketVerifier {
         this.isHttp = isHttp;
         this.headerTokens = headerTokens;
         this.saslTokens = saslTokens;
+        this.used = used;
         this.warnings =
                 new TokenBucket(
                         1.0 / WARNING_INTERVAL.toSeconds(), WARNING_INTERVAL, clock.nanoTime());
@@ -168,7 +171,7 @@ public final class TicketVerifier {
                             isHttp ? ErrorCode.UNAUTHENTICATED : ErrorCode.TOKEN_EXPIRED,
                             "The node's keytab has no key of " + rules.wanted() + "."));
         }
-        // The JDK's replay cache is keyed on the service name, which nothing authenticates.
+        // The JDK would try another key, and its replay cache is keyed on this name.
         TicketLabel label = TicketLabel.of(token).orElseThrow(TicketRejection::noTicket);
         if (!hasKeyOf(current, label.service())) {
             throw TicketRejection.unknownService(label);
@@ -181,10 +184,14 @@ public final class TicketVerifier {
                     Subject.doAs(
                             new Subject(true, Set.of(KEYLESS), Set.of(), Set.copyOf(current)),
                             action);
+            used.ifPresent(tokens -> tokens.use(label.authenticator(), clock.epochMillis()));
             isAccepted = true;
             return result;
+        } catch (RejectedException usedOrUnrecorded) {
+            throw warned(usedOrUnrecorded);
         } catch (PrivilegedActionException | RuntimeException failure) {
             // The JDK's parsers throw unchecked exceptions for some malformed tokens.
+            keys.noteFailed(label, clock.nanoTime());
             RejectedException rejection = TicketRejection.of(failure, label, current);
             throw rejection.code().isRetriable() ? warned(rejection) : rejection;
         } finally {

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.RandomSource;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class TicketLabelTest {
+
+    private static final byte[] AUTHENTICATOR = {1, 2, 3};
 
     private static byte[] der(int tag, byte[]... parts) {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
@@ -47,7 +50,13 @@ class TicketLabelTest {
                         der(0xa1, text("R")),
                         der(0xa2, name),
                         der(0xa3, encrypted));
-        byte[] request = der(0x30, number(0, 5), number(1, 14), der(0xa3, der(0x61, ticket)));
+        byte[] request =
+                der(
+                        0x30,
+                        number(0, 5),
+                        number(1, 14),
+                        der(0xa3, der(0x61, ticket)),
+                        der(0xa4, der(0x30, number(0, 18), der(0xa2, der(0x04, AUTHENTICATOR)))));
         byte[] oid = der(0x06, new byte[6]);
         byte[] bare = der(0x60, oid, new byte[] {1, 0}, der(0x6e, request));
         return inSpnego
@@ -56,10 +65,12 @@ class TicketLabelTest {
     }
 
     @Test
-    void readsTheServiceAndTheKeyVersion() {
-        assertThat(TicketLabel.of(token("a", false))).contains(new TicketLabel("kafka/a@R", 300));
+    void readsTheServiceTheKeyVersionAndTheAuthenticator() {
+        ByteBuffer authenticator = ByteBuffer.wrap(AUTHENTICATOR);
+        assertThat(TicketLabel.of(token("a", false)))
+                .contains(new TicketLabel("kafka/a@R", 300, authenticator));
         assertThat(TicketLabel.of(token("a\nb", true)))
-                .contains(new TicketLabel("kafka/a\nb@R", 300));
+                .contains(new TicketLabel("kafka/a\nb@R", 300, authenticator));
         assertThat(TicketLabel.of("NTLMSSP".getBytes(UTF_8))).isEmpty();
     }
 

@@ -10,11 +10,14 @@ import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import javax.security.auth.kerberos.KerberosKey;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +38,8 @@ class TicketVerifierTest {
         KerberosRules rules =
                 new KerberosRules(
                         keytab, "kafka", Optional.empty(), KerberosNames.parse("DEFAULT"));
-        TicketVerifier verifier = new TicketVerifier(rules, "R", false, budget, budget, clock);
+        TicketVerifier verifier =
+                new TicketVerifier(rules, "R", false, budget, budget, Optional.empty(), clock);
         verifier.keys().refresh();
         return verifier;
     }
@@ -59,6 +63,21 @@ class TicketVerifierTest {
     void withoutKeysClientsRetry() throws IOException {
         assertRefused(
                 verifier("other/a@R"), "a", ErrorCode.TOKEN_EXPIRED, "no key of the service kafka");
+    }
+
+    @Test
+    void aTicketForANewerKeyIsReportedForAMinute() throws IOException {
+        ServiceKeys keys = verifier("kafka/a@R").keys();
+        int newest =
+                keys.current().stream().mapToInt(KerberosKey::getVersionNumber).max().orElseThrow();
+
+        keys.noteFailed(new TicketLabel("kafka/a@R", newest, ByteBuffer.allocate(0)), 0);
+        assertThat(keys.missingKey(0)).isEmpty();
+
+        keys.noteFailed(new TicketLabel("kafka/a@R", newest + 1, ByteBuffer.allocate(0)), 0);
+        assertThat(keys.missingKey(Duration.ofSeconds(59).toNanos()).orElseThrow())
+                .contains("key version " + (newest + 1) + " of kafka/a@R");
+        assertThat(keys.missingKey(Duration.ofSeconds(60).toNanos())).isEmpty();
     }
 
     @Test

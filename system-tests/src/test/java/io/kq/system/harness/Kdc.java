@@ -1,15 +1,16 @@
-package io.kq.system.migration;
+package io.kq.system.harness;
 
 import static io.kq.runtime.Eventually.eventually;
-import static io.kq.system.migration.Credentials.succeed;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.runtime.FreePorts;
-import io.kq.system.harness.Shell;
-import io.kq.system.harness.Window;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -22,12 +23,11 @@ import javax.security.auth.login.LoginException;
  * MIT's KDC on loopback, with a realm and a partner realm that it trusts. It also becomes the KDC
  * of this JVM. No program reads the machine's krb5.conf or looks up a KDC in DNS.
  */
-final class Kdc implements AutoCloseable {
+public final class Kdc implements AutoCloseable {
 
-    /** Short, so that a test can wait until a token is too old. */
-    static final Duration CLOCK_SKEW = Duration.ofSeconds(20);
+    private static final Duration DEFAULT_CLOCK_SKEW = Duration.ofMinutes(5);
 
-    static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
+    public static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
     private static final String KRB5_CONF =
             """
@@ -66,17 +66,21 @@ final class Kdc implements AutoCloseable {
     private final int port = FreePorts.next();
 
     /** The JDK caches tickets by realm for as long as it runs, so each KDC has its own names. */
-    final String realm = "HOME" + port + ".TEST";
+    public final String realm = "HOME" + port + ".TEST";
 
-    final String partner = "PARTNER" + port + ".TEST";
+    public final String partner = "PARTNER" + port + ".TEST";
 
     private final Path directory;
-    private final Window process;
+    private Window process;
 
-    Kdc(Path directory) throws IOException {
-        this.directory = directory;
+    public Kdc(Path directory) throws IOException {
+        this(directory, DEFAULT_CLOCK_SKEW);
+    }
+
+    public Kdc(Path directory, Duration clockSkew) throws IOException {
+        this.directory = Files.createDirectories(directory);
         Files.writeString(
-                configuration(), KRB5_CONF.formatted(realm, partner, port, CLOCK_SKEW.toSeconds()));
+                configuration(), KRB5_CONF.formatted(realm, partner, port, clockSkew.toSeconds()));
         Files.writeString(
                 directory.resolve("kdc.conf"),
                 "[logging]\ndefault = FILE:"
@@ -86,39 +90,76 @@ final class Kdc implements AutoCloseable {
                         + REALM_CONF.formatted(partner, directory, port));
         System.setProperty("java.security.krb5.conf", configuration().toString());
         for (String one : new String[] {realm, partner}) {
-            succeed(shell(), "kdb5_util -r " + one + " -P master create -s");
+            succeed("kdb5_util -r " + one + " -P master create -s");
             administer(one, "addprinc -pw trust krbtgt/" + realm + "@" + partner);
         }
-        process = shell().open("exec krb5kdc -n -r " + realm + " -r " + partner);
-        eventually(
-                "the KDC serves",
-                () ->
-                        Files.readString(directory.resolve("kdc.log"))
-                                .contains("commencing operation"));
+        process = launch();
     }
 
-    Path configuration() {
+    private Window launch() throws IOException {
+        Path log = Files.writeString(directory.resolve("kdc.log"), "");
+        Window started = shell().open("exec krb5kdc -n -r " + realm + " -r " + partner);
+        eventually("the KDC serves", () -> Files.readString(log).contains("commencing operation"));
+        return started;
+    }
+
+    /** Kills it, so that connections are refused. */
+    public void stop() {
+        process.close();
+        process.awaitEnd();
+    }
+
+    /** After {@link #stop}. */
+    public void start() throws IOException {
+        process = launch();
+    }
+
+    private void succeed(String line) {
+        Ran ran = shell().run(line);
+        assertThat(ran.exitCode()).as("%s", ran).isZero();
+    }
+
+    /** The principal that clients ask for if a node's address is 127.0.0.1. */
+    public static String serviceOnLoopback() throws UnknownHostException {
+        InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
+        return "kafka/" + loopback.getHostName().toLowerCase(Locale.ROOT);
+    }
+
+    /** Those of a node whose listener offers these SASL mechanisms, among them GSSAPI. */
+    public Map<String, String> nodeSettings(String protocol, String mechanisms, Path keytab) {
+        return Map.of(
+                "listener.security.protocol.map",
+                "CLIENT:" + protocol,
+                "sasl.enabled.mechanisms",
+                mechanisms,
+                "sasl.kerberos.keytab",
+                keytab.toString(),
+                "java.security.krb5.conf",
+                configuration().toString());
+    }
+
+    public Path configuration() {
         return directory.resolve("krb5.conf");
     }
 
-    Shell shell() {
+    public Shell shell() {
         return Shell.in(directory)
                 .with("KRB5_CONFIG", configuration().toString())
                 .with("KRB5_KDC_PROFILE", directory.resolve("kdc.conf").toString())
                 .with("KRB5CCNAME", "FILE:" + directory.resolve("tickets"));
     }
 
-    void administer(String inRealm, String command) {
-        succeed(shell(), "kadmin.local -r " + inRealm + " -p root " + command);
+    public void administer(String inRealm, String command) {
+        succeed("kadmin.local -r " + inRealm + " -p root " + command);
     }
 
     /** A name without a realm is in {@link #realm}. */
-    String qualified(String principal) {
+    public String qualified(String principal) {
         return principal.contains("@") ? principal : principal + "@" + realm;
     }
 
     /** Creates principals, and adds their keys to a keytab. */
-    void create(Path keytab, String... principals) {
+    public void create(Path keytab, String... principals) {
         for (String principal : principals) {
             String name = qualified(principal);
             administer(name.substring(name.indexOf('@') + 1), "addprinc -randkey " + name);
@@ -127,19 +168,19 @@ final class Kdc implements AutoCloseable {
     }
 
     /** Gives a principal its next key version. */
-    void addNewKey(Path keytab, String principal) {
+    public void addNewKey(Path keytab, String principal) {
         String name = qualified(principal);
         administer(name.substring(name.indexOf('@') + 1), "ktadd -k " + keytab + " " + name);
     }
 
     /** A value of {@code sasl.jaas.config}. */
-    String jaas(Path keytab, String principal) {
+    public String jaas(Path keytab, String principal) {
         return "%s required useKeyTab=true storeKey=true keyTab=\"%s\" principal=\"%s\";"
                 .formatted(MODULE, keytab, qualified(principal));
     }
 
     /** It also makes the JDK forget the configuration of an earlier KDC. */
-    Subject logIn(Path keytab, String principal) throws LoginException {
+    public Subject logIn(Path keytab, String principal) throws LoginException {
         Map<String, String> options =
                 Map.of(
                         "useKeyTab", "true",
@@ -163,8 +204,8 @@ final class Kdc implements AutoCloseable {
     }
 
     /** {@code STOP} makes it hang, and {@code CONT} go on. */
-    void signal(String name) {
-        succeed(shell(), "kill -" + name + " " + process.pid());
+    public void signal(String name) {
+        succeed("kill -" + name + " " + process.pid());
     }
 
     @Override
