@@ -3,6 +3,7 @@ package io.kq.broker;
 import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -17,6 +18,9 @@ import io.kq.metadata.decision.MetadataOperation.CreateTopic;
 import io.kq.runtime.Clock;
 import io.kq.v1.AlterReplicaAssignmentsRequest;
 import io.kq.v1.CreateTopicRequest;
+import io.kq.v1.CreateTopicResponse;
+import io.kq.v1.CreateTopicResult;
+import io.kq.v1.CreateTopicsRequest;
 import io.kq.v1.PartitionServiceGrpc;
 import io.kq.v1.TopicServiceGrpc;
 import java.nio.file.Path;
@@ -164,6 +168,57 @@ class TopicPolicyIT {
                 .hasCauseInstanceOf(TopicExistsException.class);
         reassign("old", 1).get();
         reassign("old", 0).get();
+    }
+
+    private static CreateTopicRequest ifNotExists(String name) {
+        return CreateTopicRequest.newBuilder()
+                .setRequestId(UUID.randomUUID().toString())
+                .setName(name)
+                .setPartitionCount(5)
+                .setReplicationFactor(2)
+                .setIfNotExists(true)
+                .build();
+    }
+
+    @Test
+    void ifNotExistsReturnsAnOlderTopicButCreatesNoneThatBreaksARule() {
+        for (int node = 0; node < 2; node++) {
+            var topics = TopicServiceGrpc.newBlockingStub(cluster.channel(node));
+
+            CreateTopicResponse old = topics.createTopic(ifNotExists("old"));
+
+            assertThat(old.getCreated()).isFalse();
+            assertThat(old.getTopic().getPartitionsCount()).isEqualTo(4);
+            assertThatThrownBy(() -> topics.createTopic(ifNotExists("app.big")))
+                    .hasMessageContaining(PARTITIONS);
+            CreateTopicRequest strict = ifNotExists("old").toBuilder().clearIfNotExists().build();
+            assertThatThrownBy(() -> topics.createTopic(strict))
+                    .hasMessageStartingWith("ALREADY_EXISTS");
+        }
+    }
+
+    @Test
+    void ifNotExistsAppliesToEachTopicOfABatch() {
+        CreateTopicsRequest batch =
+                CreateTopicsRequest.newBuilder()
+                        .addTopics(ifNotExists("app.big"))
+                        .addTopics(ifNotExists("app.small").toBuilder().setPartitionCount(2))
+                        .addTopics(ifNotExists("old"))
+                        .build();
+
+        List<CreateTopicResult> results =
+                TopicServiceGrpc.newBlockingStub(cluster.channel(1))
+                        .createTopics(batch)
+                        .getResultsList();
+
+        assertThat(results)
+                .extracting(
+                        CreateTopicResult::hasError,
+                        CreateTopicResult::getCreated,
+                        CreateTopicResult::getPartitionCount)
+                .containsExactly(
+                        tuple(true, false, 0), tuple(false, true, 2), tuple(false, false, 4));
+        assertThat(results.get(0).getError().getMessage()).contains(PARTITIONS);
     }
 
     @Test
