@@ -118,7 +118,8 @@ public final class BoundKeys {
 
     /** Why a valid value cannot be set at runtime, as the end of a sentence; empty if it can. */
     static Optional<String> runtimeProblem(ConfigKey<?> key, Object value) {
-        if (key.equals(MAX_CONNECTIONS_PER_IP) && value.equals(0)) {
+        if ((key.equals(MAX_CONNECTIONS_PER_IP) || key.equals(MAX_CONNECTION_CREATION_RATE))
+                && value.equals(0)) {
             return Optional.of(
                     "could lock out the clients that would undo it, so set it in kq.properties");
         }
