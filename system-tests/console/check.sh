@@ -5,12 +5,16 @@
 #
 #   system-tests/console/check.sh             three to five minutes
 #   system-tests/console/check.sh --pictures  makes those of docs/operate/console.md anew instead: four minutes
+#   system-tests/console/check.sh --applications  only the pages of a streams group and of the clients
 #
 # Needs npm, and chromium; installs what is missing, as root.
 set -uo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 here=$root/system-tests/console
 home=$root/system-tests/target/console
+# The Kafka Streams application is one of the system tests' classes.
+tests=$root/system-tests/target
+[[ -s $tests/test.classpath ]] || mvn -B -q -f "$root/pom.xml" -Dfast -DskipTests -pl system-tests -am package || exit 1
 . "$here/setup.sh"
 
 await_ready() { # await_ready LOG: of the process $dev, for a minute at most
@@ -33,6 +37,16 @@ await_ready "$home/dev.log"
 check "a cluster of three nodes is ready" grep -qs ' ready in ' "$home/dev.log"
 [[ $failed -eq 0 ]] || exit 1
 
+applications() {
+  rm -rf "$home/streams"
+  CLASSES=$tests/test-classes:$(< "$tests/test.classpath") STATE=$home/streams \
+    KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/applications.mjs"
+}
+if [[ ${1-} == --applications ]]; then
+  applications
+  exit
+fi
+
 story=
 if [[ ${1-} == --pictures ]]; then story=yes; fi
 STORY=$story KQ=$KQ DATA=$home/data ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/browser.mjs"
@@ -54,6 +68,7 @@ await_ready "$home/balance.log"
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/balance.mjs" || status=1
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/tiers.mjs" || status=1
 KQ=$KQ ADMIN=http://127.0.0.1:$((base + 3)) SHOTS=$home/shots node "$home/holds.mjs" || status=1
+applications || status=1
 kill "$dev"
 wait "$dev"
 KQ=$KQ DATA=$home/mirrors PORT=$base SHOTS=$home/shots node "$home/mirrors.mjs" || status=1

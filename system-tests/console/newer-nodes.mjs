@@ -51,7 +51,7 @@ test("a client of an unknown protocol is listed, with its id as text", async () 
     receivedBytes: "0", sentBytes: "0", lastActiveMs: "0", producedTopics: ["t"], consumedTopics: [], moreTopics: false,
   };
   const shown = await page("clients", { clients: [client], truncated: false, incompleteNodeIds: [2], trackedSinceMs: "0" });
-  assert.match(shown, /nodes 2 may be missing.*User:a\|10.0.0.7\|<b>\|lib\/1 \(later\)\|t\|/);
+  assert.match(shown, /nodes 2 may be missing.*User:\|a\|10.0.0.7\|<b>\|lib\/1 \(later\)\|Produces \|t\|/);
 });
 
 test("an unknown directory state is a problem", async () => {

@@ -18,23 +18,26 @@ const TOPICS_SHOWN = 3;
 
 const software = (/** @type {Client} */ one) => [one.software, one.softwareVersion].filter(Boolean).join("/");
 
+/** Lets a narrow column break after the principal's type. */
+const principal = (/** @type {Client} */ one) => one.principal.split(/(?<=^\w+:)/).flatMap((part) => [part, h("wbr", {})]);
+
 /**
+ * @param {string} use
  * @param {string[]} names
  * @param {boolean} more
  */
-function topics(names, more) {
+function topics(use, names, more) {
   const shown = [...names.slice(0, TOPICS_SHOWN), ...(more || names.length > TOPICS_SHOWN ? ["…"] : [])];
-  return shown.length ? h("span", { title: names.join(", ") }, shown.join(", ")) : muted("–");
+  return names.length ? h("div", { title: names.join(", ") }, muted(`${use} `), shown.join(", ")) : null;
 }
 
 /** @type {{name: string, class?: string, number?: boolean, of?: (one: Client) => unknown, show: (one: Client) => unknown}[]} */
 const COLUMNS = [
-  { name: "Principal", class: "long", of: (one) => one.principal, show: (one) => one.principal },
+  { name: "Principal", class: "long", of: (one) => one.principal, show: principal },
   { name: "Address", of: (one) => one.address, show: (one) => one.address },
   { name: "Client id", class: "long", of: (one) => one.clientId, show: (one) => one.clientId || muted("–") },
   { name: "Software", class: "long", of: software, show: (one) => `${software(one) || "unknown"} (${one.protocol})` },
-  { name: "Produces", class: "long", show: (one) => topics(one.producedTopics, one.moreTopics) },
-  { name: "Consumes", class: "long", show: (one) => topics(one.consumedTopics, one.moreTopics) },
+  { name: "Topics", class: "long", show: (one) => [topics("Produces", one.producedTopics, one.moreTopics), topics("Consumes", one.consumedTopics, one.moreTopics)] },
   { name: "Connections", number: true, of: (one) => one.connections, show: (one) => one.connections },
   { name: "In", number: true, of: (one) => Number(one.receivedBytes), show: (one) => bytes(Number(one.receivedBytes)) },
   { name: "Out", number: true, of: (one) => Number(one.sentBytes), show: (one) => bytes(Number(one.sentBytes)) },
