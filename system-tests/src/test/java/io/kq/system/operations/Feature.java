@@ -31,6 +31,8 @@ enum Feature {
     ORDERED_QUEUE,
     /** An exactly-once Kafka Streams application in a streams group. */
     STREAMS,
+    /** Clients of both protocols that log in with tickets. Needs MIT's KDC. */
+    KERBEROS,
     /** The cluster backup, to a directory. */
     BACKUP,
     /** The run's directory is the nodes' {@code mirror.config.dir}. */
@@ -78,7 +80,7 @@ enum Feature {
 
             case TOTAL_LOSS -> Optional.of(S3);
             case S3 -> Optional.of(TIERS);
-            case ACLS -> Optional.of(SASL);
+            case ACLS, KERBEROS -> Optional.of(SASL);
             default -> Optional.empty();
         };
     }

@@ -335,6 +335,8 @@ final class Operations {
                                     "all connections of nodes and clients are reset once",
                                     (run, roles) -> run.network().resetOnce())
                             .needing(Feature.FIREWALL),
+                    KerberosOperations.ROTATION,
+                    KerberosOperations.OUTAGE,
                     CLOCK_JUMP.sparingController(),
                     CLOCK_JUMP.onController(),
                     SickDisks.STALL.sparingController(),

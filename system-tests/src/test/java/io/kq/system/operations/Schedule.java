@@ -207,7 +207,8 @@ record Schedule(
                         kafka,
                         select(
                                 Operations.ALL,
-                                "kill-group-coordinator,pause-group-coordinator,reset-once")));
+                                "rotate-keytab,kill-group-coordinator,pause-group-coordinator,"
+                                        + "reset-once,kill-kdc")));
         named.put(
                 "streams",
                 new Schedule(

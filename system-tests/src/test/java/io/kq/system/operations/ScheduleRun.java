@@ -261,6 +261,10 @@ final class ScheduleRun {
         return new StoreOperations(load(), testbed);
     }
 
+    KerberosOperations kerberos() {
+        return new KerberosOperations(load(), testbed.realm(), workloads.kerberos());
+    }
+
     ClientPause clients() {
         return new ClientPause(load(), testbed, workloads.watch());
     }

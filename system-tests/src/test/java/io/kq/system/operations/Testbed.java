@@ -12,6 +12,7 @@ import io.kq.system.harness.Cluster;
 import io.kq.system.harness.ClusterUnderLoad;
 import io.kq.system.harness.Concurrently;
 import io.kq.system.harness.Distribution;
+import io.kq.system.harness.KerberosRealm;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Shell;
 import java.io.IOException;
@@ -40,6 +41,7 @@ final class Testbed implements AutoCloseable {
     private final Set<Feature> features;
     private final Path distribution;
     private final Path passwordFile;
+    private final Optional<KerberosRealm> realm;
     private final Cluster cluster;
     private final Optional<CertificateRenewal> certificates;
 
@@ -55,6 +57,10 @@ final class Testbed implements AutoCloseable {
                         .map(user -> user + "=" + PASSWORD)
                         .toList());
         Files.createDirectories(directory.resolve("bucket"));
+        realm =
+                has(Feature.KERBEROS)
+                        ? Optional.of(new KerberosRealm(directory.resolve("kdc"), APPLICATION))
+                        : Optional.empty();
         Path home = directory.resolve("cluster");
         cluster =
                 has(Feature.PROXIES)
@@ -114,6 +120,7 @@ final class Testbed implements AutoCloseable {
             settings.put("auth.password.enabled", "true");
             settings.put("auth.bootstrap.users.file", directory.resolve("users").toString());
         }
+        realm.ifPresent(one -> settings.putAll(one.nodeSettings(has(Feature.TLS))));
         if (has(Feature.ACLS)) {
             settings.put("authorization.enabled", "true");
             settings.put("super.users", "User:" + ADMIN);
@@ -210,6 +217,10 @@ final class Testbed implements AutoCloseable {
         return cluster;
     }
 
+    KerberosRealm realm() {
+        return realm.orElseThrow();
+    }
+
     Path directory() {
         return directory;
     }
@@ -285,6 +296,7 @@ final class Testbed implements AutoCloseable {
     /** Kills the nodes. Fails if one has logged a bug. */
     @Override
     public void close() {
+        realm.ifPresent(KerberosRealm::close);
         cluster.close();
     }
 }

@@ -11,6 +11,7 @@ import io.kq.system.harness.Companion;
 import io.kq.system.harness.Concurrently;
 import io.kq.system.operations.load.BackupLoad;
 import io.kq.system.operations.load.DeniedLoad;
+import io.kq.system.operations.load.KerberosLoad;
 import io.kq.system.operations.load.LogLoad;
 import io.kq.system.operations.load.ProgressWatch;
 import io.kq.system.operations.load.SchemaLoad;
@@ -52,6 +53,7 @@ final class Workloads implements AutoCloseable {
     private final List<Companion> companions = new ArrayList<>();
     private final List<Companion> unfinished = new ArrayList<>();
     private Optional<TransactionLoad> transactions = Optional.empty();
+    private Optional<KerberosLoad> kerberos = Optional.empty();
 
     Workloads(Schedule schedule, Testbed testbed) {
         this.schedule = schedule;
@@ -113,18 +115,7 @@ final class Workloads implements AutoCloseable {
                 topics.add(name);
             }
         }
-        if (schedule.has(Feature.SCHEMAS)) {
-            independent.put("schemas", new SchemaLoad(load.client()));
-        }
-        if (schedule.has(Feature.STREAMS)) {
-            independent.put(
-                    "streams",
-                    new StreamsLoad(
-                            testbed.directory(), load.plan().bootstrap(), testbed.application()));
-        }
-        if (schedule.has(Feature.ACLS)) {
-            independent.put("acls", new DeniedLoad(load.plan(), testbed.stranger()));
-        }
+        addSmallLoads(independent);
         if (schedule.has(Feature.TRANSACTIONS)) {
             transactions =
                     Optional.of(
@@ -161,6 +152,31 @@ final class Workloads implements AutoCloseable {
         watch.awaitFirstProgress();
     }
 
+    /** Adds the workloads that no other one depends on. */
+    private void addSmallLoads(Map<String, Companion> independent) {
+        if (schedule.has(Feature.SCHEMAS)) {
+            independent.put("schemas", new SchemaLoad(load.client()));
+        }
+        if (schedule.has(Feature.STREAMS)) {
+            independent.put(
+                    "streams",
+                    new StreamsLoad(
+                            testbed.directory(), load.plan().bootstrap(), testbed.application()));
+        }
+        if (schedule.has(Feature.ACLS)) {
+            independent.put("acls", new DeniedLoad(load.plan(), testbed.stranger()));
+        }
+        if (schedule.has(Feature.KERBEROS)) {
+            kerberos =
+                    Optional.of(
+                            new KerberosLoad(
+                                    load.plan().bootstrap(),
+                                    testbed.application(),
+                                    testbed.realm()));
+            independent.put("kerberos", kerberos());
+        }
+    }
+
     private void startBackup() {
         String verify =
                 "server verify --read-all --config " + testbed.cluster().node(0).configFile();
@@ -188,6 +204,10 @@ final class Workloads implements AutoCloseable {
 
     TransactionLoad transactions() {
         return transactions.orElseThrow();
+    }
+
+    KerberosLoad kerberos() {
+        return kerberos.orElseThrow();
     }
 
     ProgressWatch watch() {

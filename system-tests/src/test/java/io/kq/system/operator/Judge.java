@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.kq.runtime.Clock;
 import io.kq.system.operator.Contents.Written;
+import io.kq.system.operator.Model.UserAndTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,24 +133,33 @@ record Judge(Company company) {
         return late;
     }
 
+    /** A user's ticket must give the access that the model has recorded for its password. */
     private void checkAccess(Site site) {
+        Observer observer = company.observer(site);
+        List<String> topics = site.model.writable();
+        checkAccess(site, "password", observer.access(topics));
+        site.realm.ifPresent(
+                realm -> checkAccess(site, "ticket", observer.accessByTicket(realm, topics)));
+    }
+
+    private static void checkAccess(
+            Site site, String login, Map<UserAndTopic, Set<String>> access) {
         List<String> violations = new ArrayList<>();
-        company.observer(site)
-                .access(site.model.writable())
-                .forEach(
-                        (key, found) -> {
-                            Set<String> expected = site.model.access.putIfAbsent(key, found);
-                            if (expected != null && !expected.equals(found)) {
-                                violations.add(
-                                        "%s, %s: the access of %s has changed from %s to %s"
-                                                .formatted(
-                                                        site,
-                                                        key.topic(),
-                                                        key.user(),
-                                                        expected,
-                                                        found));
-                            }
-                        });
+        access.forEach(
+                (key, found) -> {
+                    Set<String> expected = site.model.access.putIfAbsent(key, found);
+                    if (expected != null && !expected.equals(found)) {
+                        violations.add(
+                                "%s, %s: the access of %s with a %s has changed from %s to %s"
+                                        .formatted(
+                                                site,
+                                                key.topic(),
+                                                key.user(),
+                                                login,
+                                                expected,
+                                                found));
+                    }
+                });
         fail(violations);
     }
 

@@ -2,6 +2,7 @@ package io.kq.system.operator;
 
 import static io.kq.runtime.Eventually.eventually;
 
+import io.kq.system.harness.KerberosRealm;
 import io.kq.system.operator.Contents.Written;
 import io.kq.system.operator.Model.UserAndTopic;
 import java.time.Duration;
@@ -110,18 +111,29 @@ final class Observer implements AutoCloseable {
 
     /** The operations that each user may perform on each topic. */
     Map<UserAndTopic, Set<String>> access(List<String> topics) {
-        DescribeTopicsOptions options =
-                new DescribeTopicsOptions().includeAuthorizedOperations(true);
         Map<UserAndTopic, Set<String>> access = new HashMap<>();
-        for (String user : site.users) {
-            admin(user)
-                    .describeTopics(topics, options)
-                    .topicNameValues()
-                    .forEach(
-                            (topic, described) ->
-                                    access.put(
-                                            new UserAndTopic(user, topic), operations(described)));
-        }
+        site.users.forEach(user -> access.putAll(access(admin(user), user, topics)));
+        return access;
+    }
+
+    /** The same for the realm's user, who logs in with a ticket. */
+    Map<UserAndTopic, Set<String>> accessByTicket(KerberosRealm realm, List<String> topics) {
+        Map<String, Object> settings = site.kafkaSettings(realm.user());
+        settings.putAll(realm.loginSettings(KerberosRealm.SERVER));
+        Admin admin =
+                admins.computeIfAbsent(
+                        realm.principal(KerberosRealm.SERVER), name -> Admin.create(settings));
+        return access(admin, realm.user(), topics);
+    }
+
+    private static Map<UserAndTopic, Set<String>> access(
+            Admin admin, String user, List<String> topics) {
+        Map<UserAndTopic, Set<String>> access = new HashMap<>();
+        admin.describeTopics(topics, new DescribeTopicsOptions().includeAuthorizedOperations(true))
+                .topicNameValues()
+                .forEach(
+                        (topic, described) ->
+                                access.put(new UserAndTopic(user, topic), operations(described)));
         return access;
     }
 

@@ -2,6 +2,7 @@ package io.kq.system.operator;
 
 import io.kq.runtime.RandomSource;
 import io.kq.system.harness.Concurrently;
+import io.kq.system.harness.KerberosRealm;
 import io.kq.system.harness.StreamsCounter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,8 +38,10 @@ final class OperatorRun {
             throws IOException {
         List<String> users = List.of("alice", "audit");
         List<String> westUsers = List.of("alice", "audit", "hr");
-        try (Site east = new Site(directory.resolve("east"), "clicks", users, options);
-                Site west = new Site(directory.resolve("west"), "payroll", westUsers, options);
+        try (KerberosRealm realm = new KerberosRealm(directory.resolve("kdc"), "alice");
+                Site east = new Site(directory.resolve("east"), "clicks", users, realm, options);
+                Site west =
+                        new Site(directory.resolve("west"), "payroll", westUsers, realm, options);
                 Company company = new Company(east, west, RandomSource.seeded(seed))) {
             OperatorRun run = new OperatorRun(company);
             run.setUp(east, west);

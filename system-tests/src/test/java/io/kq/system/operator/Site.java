@@ -9,6 +9,7 @@ import io.kq.system.harness.Cluster;
 import io.kq.system.harness.Concurrently;
 import io.kq.system.harness.Distribution;
 import io.kq.system.harness.EmbeddedCli;
+import io.kq.system.harness.KerberosRealm;
 import io.kq.system.harness.NodeProcess;
 import io.kq.system.harness.Ran;
 import io.kq.system.harness.Shell;
@@ -54,6 +55,9 @@ final class Site implements AutoCloseable {
     /** Besides {@link #ADMIN}, who is a super user. */
     final List<String> users;
 
+    /** Empty with a release that may lack Kerberos. */
+    final Optional<KerberosRealm> realm;
+
     final Path directory;
     final Cluster cluster;
     Model model = new Model();
@@ -64,13 +68,19 @@ final class Site implements AutoCloseable {
     private String lastPrinted = "";
 
     /** Writes the files of a cluster. Its parent directory holds the mirrors' sources. */
-    Site(Path directory, String localTopic, List<String> users, RunOptions options)
+    Site(
+            Path directory,
+            String localTopic,
+            List<String> users,
+            KerberosRealm realm,
+            RunOptions options)
             throws IOException {
         this.name = directory.getFileName().toString();
         this.localTopic = localTopic;
         this.users = users;
         this.directory = directory;
         this.distribution = options.distribution();
+        this.realm = isOfThisBuild() ? Optional.of(realm) : Optional.empty();
         Files.createDirectories(bucket());
         cluster = Cluster.prepare(directory, options.nodes(), settings());
         for (NodeProcess node : cluster.nodes()) {
@@ -91,6 +101,7 @@ final class Site implements AutoCloseable {
                 "auth.bootstrap.users.file",
                 Files.write(directory.resolve("users"), logins).toString());
         settings.put("auth.password.enabled", "true");
+        realm.ifPresent(one -> settings.putAll(one.nodeSettings(false)));
         settings.put("authorization.enabled", "true");
         settings.put("super.users", "User:" + ADMIN);
         settings.put("remote.storage.url", bucket().toUri().toString());

@@ -146,9 +146,10 @@ class ConnectionLimitsTest {
                                         "max.connections.per.ip.overrides",
                                         Optional.of("a.example:1")))
                 .hasMessageContaining("has the host name a.example");
-        for (String limit : new String[] {"max.connections.per.ip", "max.connection.creation.rate"}) {
-        assertThatThrownBy(() -> LiveChange.check(limit, Optional.of("0")))
-                .hasMessageContaining("lock out");
+        for (String limit :
+                new String[] {"max.connections.per.ip", "max.connection.creation.rate"}) {
+            assertThatThrownBy(() -> LiveChange.check(limit, Optional.of("0")))
+                    .hasMessageContaining("lock out");
         }
     }
 
