@@ -30,6 +30,7 @@
 #
 # Nor does a run on existing clusters. It loads them fully. It creates and deletes only topics named kq-compare-RANDOM-N, and
 # leaves groups and transactional ids of that form. It skips the rows that need control of the brokers or their CPU time.
+# Of the suites it runs latency-curve and sustained, which needs a short log.retention.check.interval.ms or large disks.
 #
 #   --kq-bootstrap HOST:PORT,...      use this kq cluster instead of starting one
 #   --kafka-bootstrap HOST:PORT,...   compare it with this Kafka cluster. Without it, kq runs alone.
