@@ -252,7 +252,7 @@ livenessProbe: {periodSeconds: 10, timeoutSeconds: 10, failureThreshold: 6}
 
 # How long a restarted pod must be ready before the next one is stopped.
 minReadySeconds: 10
-# Covers preStop (60 s), drain.timeout (20 s) and closing the logs (30 s).
+# Covers preStop (60 s, and KQ_REQUEST_TIMEOUT if you set it), drain.timeout (20 s) and closing the logs (30 s).
 terminationGracePeriodSeconds: 120
 
 # On OpenShift, leaves out the three ids below: restricted-v2 rejects them, and assigns its own.

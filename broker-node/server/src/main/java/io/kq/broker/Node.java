@@ -171,7 +171,10 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
                 environment.random(),
                 environment.faults(),
                 boot.stale().guard(new GrpcBrokerProbe(boot.sockets())),
-                boot.stale().guardReplicas(new GrpcReplicaProbe(boot.sockets())),
+                boot.stale()
+                        .guardReplicas(
+                                new GrpcReplicaProbe(
+                                        boot.sockets(), config.quorum().electionTimeout())),
                 TransactionEnvironment.of(
                         Duration.ofMillis(config.settings().get(TransactionKeys.ID_EXPIRATION))),
                 boot.stores().sharedHeap(),

@@ -32,7 +32,8 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
         // The log store has not locked the directories yet, and the wait may be long.
         DirectoryHold hold = DirectoryHold.take(config.dataDirectories());
         try (hold) {
-            GrpcMarkExchange network = new GrpcMarkExchange(bootstrap.sockets());
+            GrpcMarkExchange network =
+                    new GrpcMarkExchange(bootstrap.sockets(), config.quorum().electionTimeout());
             ContinuityGuard guard =
                     new ContinuityGuard(
                             new ContinuityGuard.Config(

@@ -15,6 +15,7 @@ import io.kq.runtime.Bugs;
 import io.kq.runtime.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +31,19 @@ import java.util.function.Consumer;
  */
 final class LogSurveys {
 
-    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration RESPONSE_TIMEOUT_MIN = Duration.ofSeconds(1);
 
     private final ControllerPorts ports;
+    private final Duration responseTimeout;
 
-    LogSurveys(ControllerPorts ports) {
+    /**
+     * The timeout grows with {@code commitStall}, which follows the election timeout. If every
+     * survey timed out, partitions would stay offline after unclean restarts.
+     */
+    LogSurveys(ControllerPorts ports, Duration commitStall) {
         this.ports = ports;
+        this.responseTimeout =
+                Collections.max(List.of(RESPONSE_TIMEOUT_MIN, commitStall.dividedBy(2)));
     }
 
     /**
@@ -121,7 +129,7 @@ final class LogSurveys {
                         .describe(broker, replicas)
                         .exceptionally(Bugs.orElse("Failed to describe replicas", List.of()));
         EventLoop.Cancellable timer =
-                ports.loop().schedule(RESPONSE_TIMEOUT, () -> response.complete(List.of()));
+                ports.loop().schedule(responseTimeout, () -> response.complete(List.of()));
         CompletableFuture<Void> unused =
                 response.thenAccept(
                         reports -> {

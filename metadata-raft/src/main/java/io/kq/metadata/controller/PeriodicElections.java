@@ -66,7 +66,7 @@ final class PeriodicElections {
             Consumer<MetadataRecord> comparisonObserver) {
         this.comparisonObserver = comparisonObserver;
         this.writePath = writePath;
-        this.surveys = new LogSurveys(ports);
+        this.surveys = new LogSurveys(ports, config.commitStall());
         this.unclean = new UncleanElector(writePath, surveys, config);
         this.preferredDelayNanos = config.preferredLeaderPause().toNanos();
         this.lastCheckNanos = ports.clock().nanoTime() - CHECK_INTERVAL.toNanos();

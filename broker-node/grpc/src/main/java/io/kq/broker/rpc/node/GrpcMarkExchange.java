@@ -22,13 +22,15 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class GrpcMarkExchange implements MarkExchange, AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(3);
 
     private final EventLoops loops;
+    private final Duration timeout;
     private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
-    public GrpcMarkExchange(EventLoops loops) {
+    public GrpcMarkExchange(EventLoops loops, Duration electionTimeout) {
         this.loops = loops;
+        this.timeout = GrpcVoterDirectory.timeout(TIMEOUT_MIN, electionTimeout);
     }
 
     @Override
@@ -45,7 +47,7 @@ public final class GrpcMarkExchange implements MarkExchange, AutoCloseable {
                         ExchangeMarksRequest.newBuilder()
                                 .setMarks(ContinuityCodec.toProto(own))
                                 .build(),
-                        TIMEOUT)
+                        timeout)
                 .thenApply(reply -> Optional.of(ContinuityCodec.fromProto(reply.getMarks())))
                 .exceptionallyCompose(
                         failure -> {

@@ -30,12 +30,14 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
 
     private static final Logger LOG = LoggerFactory.getLogger(GrpcReplicaProbe.class);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT_MIN = Duration.ofSeconds(1);
 
     private final EventLoops loops;
+    private final Duration timeout;
 
-    public GrpcReplicaProbe(EventLoops loops) {
+    public GrpcReplicaProbe(EventLoops loops, Duration electionTimeout) {
         this.loops = loops;
+        this.timeout = GrpcVoterDirectory.timeout(TIMEOUT_MIN, electionTimeout);
     }
 
     @Override
@@ -86,7 +88,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
                             ErrorCode.UNREACHABLE, "no address is known for node " + broker.id()));
         }
         ManagedChannel channel = loops.channel(address).build();
-        return UnaryCall.ask(channel, method, request, TIMEOUT)
+        return UnaryCall.ask(channel, method, request, timeout)
                 .whenComplete((answer, failure) -> channel.shutdownNow());
     }
 
