@@ -78,6 +78,17 @@ public record JobHolders(
         return new JobHolders(origin, holdMillis, ids, released, skipped, strict, copied);
     }
 
+    /** Counts all jobs before these offsets, by partition, as skipped too. */
+    public JobHolders withSkips(List<Long> endOffsets) {
+        Map<Integer, Long> all = new TreeMap<>(skipped);
+        for (int partition = 0; partition < endOffsets.size(); partition++) {
+            if (endOffsets.get(partition) > 0) {
+                all.merge(partition % SKIPS_MAX, endOffsets.get(partition), Math::max);
+            }
+        }
+        return new JobHolders(origin, holdMillis, groups, released, all, strict, copied);
+    }
+
     /**
      * A group may have started behind unclaimed jobs before this offset. Its position does not show
      * that once it has been restored or mirrored.

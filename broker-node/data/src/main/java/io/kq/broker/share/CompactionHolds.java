@@ -20,6 +20,7 @@ import io.kq.runtime.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntToLongFunction;
 
 /**
@@ -40,6 +41,7 @@ final class CompactionHolds {
     private final QueueHolds.Directory directory;
     private final Clock clock;
     private final UnclaimedJobs unclaimed;
+    private final PassedJobs passed;
 
     /** The high watermark at the start of the latest lookup. */
     private volatile long committedEnd;
@@ -52,16 +54,17 @@ final class CompactionHolds {
     CompactionHolds(
             PartitionLog log,
             HoldingGroups groups,
+            HoldRecorder recorder,
             QueueHolds.Directory directory,
             SharePartitions.Host host) {
         this.log = log;
         this.groups = groups;
         this.directory = directory;
         this.clock = host.environment().clock();
-        this.unclaimed =
-                new UnclaimedJobs(
-                        request -> completedFuture(request).thenApplyAsync(this::read, host.disk()),
-                        host.environment());
+        Function<Preview.Request, CompletableFuture<Preview>> reads =
+                request -> completedFuture(request).thenApplyAsync(this::read, host.disk());
+        this.unclaimed = new UnclaimedJobs(reads, host.environment());
+        this.passed = new PassedJobs(log.partition(), reads, host.environment(), recorder);
     }
 
     private Preview read(Preview.Request request) {
@@ -149,7 +152,11 @@ final class CompactionHolds {
             return completedFuture(0L);
         }
         long end = readers.unclaimedEnd(Math.min(committedEnd, span.end()));
-        return unclaimed.firstOffset(span.start(), end, UnclaimedJobs.Scope.ALL);
+        return unclaimed
+                .firstOffset(span.start(), end, UnclaimedJobs.Scope.ALL)
+                .thenCombine(
+                        passed.firstOffset(topic, policy, readers, span.start(), committedEnd),
+                        Math::min);
     }
 
     private CompletableFuture<Long> firstUnfinished(Group group) {

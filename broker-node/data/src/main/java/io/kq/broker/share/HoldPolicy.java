@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /**
  * Decides how long one topic keeps jobs that retention or compaction would otherwise delete. Pure.
@@ -56,6 +57,11 @@ public record HoldPolicy(
         Optional<JobHolders> stored = JobHolders.parse(storedText(topic));
         boolean inherited =
                 stored.filter(one -> !one.origin().equals(origin(topic, image))).isPresent();
+        if (inherited && stored.orElseThrow().groups().isEmpty()) {
+            // No group with delays read the original, so no copied position has finished a job.
+            stored = stored.map(one -> one.withSkips(copiedEnds(topic, image)));
+        }
+
         // A node whose own settings lack the hold must not delete what the others keep.
         boolean offOnThisNode =
                 setting == QueueHolds.OFF
@@ -114,15 +120,44 @@ public record HoldPolicy(
             return Long.MAX_VALUE;
         }
 
-        List<Long> cutover = topic.mirror().map(MirroredTopic::cutoverOffsets).orElse(List.of());
-        long mirroredEnd = partition < cutover.size() ? cutover.get(partition) : 0;
-        TierFact.Restored restored = image.tiers().restored().get(topic.id());
-        long restoredEnd = restored == null ? 0 : restored.endOffset(partition);
         int formerEpoch =
                 RestoredCluster.lastEpochBeforeRestore(
                         topic.partitions().get(partition).leaderEpoch());
         long formerClusterEnd = formerEpoch < 0 ? 0 : endOfEpoch.applyAsLong(formerEpoch);
-        return Math.max(formerClusterEnd, Math.max(mirroredEnd, restoredEnd));
+        return Math.max(formerClusterEnd, copiedEnd(topic, image, partition));
+    }
+
+    private static List<Long> copiedEnds(TopicImage topic, MetadataImage image) {
+        return IntStream.range(0, topic.partitions().size())
+                .mapToObj(partition -> copiedEnd(topic, image, partition))
+                .toList();
+    }
+
+    /** The end of the records that a mirror or a restore has put into a writable partition. */
+    private static long copiedEnd(TopicImage topic, MetadataImage image, int partition) {
+        TierFact.Restored restored = image.tiers().restored().get(topic.id());
+        return Math.max(
+                cutoverOffset(topic, partition),
+                restored == null ? 0 : restored.endOffset(partition));
+    }
+
+    private static long cutoverOffset(TopicImage topic, int partition) {
+        List<Long> cutover = topic.mirror().map(MirroredTopic::cutoverOffsets).orElse(List.of());
+        return partition < cutover.size() ? cutover.get(partition) : 0;
+    }
+
+    /**
+     * Returns the end of the records that were mirrored from a topic without a holders config,
+     * which therefore did not tell which jobs its groups had skipped. It is 0 unless the policy is
+     * strict and the topic is writable.
+     */
+    long unknownSkipsEnd(TopicImage topic, int partition) {
+        boolean told = inherited || stored.filter(JobHolders::copied).isPresent();
+        return strict && !told ? cutoverOffset(topic, partition) : 0;
+    }
+
+    HoldPolicy asStrict() {
+        return new HoldPolicy(millis, true, stored, inherited);
     }
 
     /** Like the other {@link #searchEnd}, in a leader's log. May block. */

@@ -110,16 +110,21 @@ final class HoldRecorder {
                 stored -> directory.configure(new AlterTopicConfigs(topic.name(), change, false)));
     }
 
+    /** Like {@link #recordSkip}, without a result. */
+    void recordSkipInBackground(TopicImage topic, int partition, long endOffset) {
+        inBackground(recordSkip(topic, partition, endOffset).thenRun(() -> {}));
+    }
+
     /**
-     * Records, in the background, what a partition's groups skipped before its policy was strict.
-     * Only their snapshots show that, and a restore or mirror does not copy those.
+     * Records, in the background, what a partition's groups skipped while its policy was not
+     * strict. Only their snapshots show that, and a restore or mirror does not copy those. It does
+     * not wait for a strict policy, because a copy can have one first.
      */
     void recordEarlierSkips(TopicImage topic, HoldPolicy policy, PartitionLeader leader) {
-        if (policy.strict()
-                && !topic.isReadOnly()
+        if (!topic.isReadOnly()
                 && !policy.groups().equals(skipsRecorded.getOrDefault(leader, List.of()))) {
             inBackground(
-                    groups.readersOf(leader.log().partition(), policy)
+                    groups.readersOf(leader.log().partition(), policy.asStrict())
                             .thenCompose(readers -> recordSkipOf(readers, topic, policy, leader)));
         }
     }

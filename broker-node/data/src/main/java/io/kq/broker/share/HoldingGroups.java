@@ -245,7 +245,7 @@ final class HoldingGroups {
                             // offset, but its snapshot still records what it skipped.
                             return given
                                     ? Math.max(ifGiven, snapshot.skipped().jobsEnd())
-                                    : snapshot.skippedJobsEnd();
+                                    : snapshot.skippedJobsEnd(skippedEnd);
                         })
                 .exceptionally(unavailable -> Long.MAX_VALUE);
     }

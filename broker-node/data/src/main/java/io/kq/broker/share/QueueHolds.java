@@ -409,7 +409,11 @@ public final class QueueHolds implements Holder {
                                 Replica.of(log, image),
                                 first ->
                                         new CompactionHolds(
-                                                log, groups, directory, partitions.host()))
+                                                log,
+                                                groups,
+                                                recorder,
+                                                directory,
+                                                partitions.host()))
                         .holds(topic, image, policy, committedEnd);
         // Only a recorded hold travels with copies and can be released.
         if (holds.stream().anyMatch(QueueHolds::isUnclaimedJob)) {

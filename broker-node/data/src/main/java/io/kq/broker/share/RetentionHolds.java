@@ -62,6 +62,7 @@ final class RetentionHolds {
     private final ForcedDeletion deletion = new ForcedDeletion();
 
     private final UnclaimedJobs unclaimed;
+    private final PassedJobs passed;
     private volatile @Nullable Hold overSizeLimit;
 
     RetentionHolds(
@@ -74,10 +75,10 @@ final class RetentionHolds {
         this.groups = groups;
         this.recorder = recorder;
         this.clock = partitions.host().environment().clock();
-        this.unclaimed =
-                new UnclaimedJobs(
-                        new LogPreviews(leader, groups.rules(""), partitions.host().disk())::read,
-                        partitions.host().environment());
+        LogPreviews log = new LogPreviews(leader, groups.rules(""), partitions.host().disk());
+        ShareEnvironment environment = partitions.host().environment();
+        this.unclaimed = new UnclaimedJobs(log::read, environment);
+        this.passed = new PassedJobs(leader.log().partition(), log::read, environment, recorder);
     }
 
     /** The hold that kept the partition above {@code retention.bytes} at the last check. */
@@ -172,7 +173,7 @@ final class RetentionHolds {
                         || groups.delaying().stream()
                                 .anyMatch(id -> groups.rules(id).readsEarlierRecords());
         long unclaimedEnd = readers.unclaimedEnd(expiry.end());
-        if (unclaimedEnd == 0 || !mayHaveJobs) {
+        if (!mayHaveJobs || (unclaimedEnd == 0 && passed.searchEnd(topic, policy, readers) == 0)) {
             return completedFuture(Hold.NO_RECORD);
         }
 
@@ -180,15 +181,18 @@ final class RetentionHolds {
                 !hasJobs && !searches ? Scope.SAMPLE : policy.strict() ? Scope.ALL : Scope.RECENT;
         long overdueEnd = policy.strict() ? 0 : expiry.forcedEnd();
         Supplier<CompletableFuture<Long>> search =
-                () ->
-                        unclaimed.firstOffset(
-                                Math.max(policy.releasedEnd(topic, leader), overdueEnd),
-                                searches && !hasJobs
-                                        ? Math.min(
-                                                unclaimedEnd,
-                                                policy.searchEnd(topic, image, leader))
-                                        : unclaimedEnd,
-                                scope);
+                () -> {
+                    long from = Math.max(policy.releasedEnd(topic, leader), overdueEnd);
+                    long end =
+                            searches && !hasJobs
+                                    ? Math.min(unclaimedEnd, policy.searchEnd(topic, image, leader))
+                                    : unclaimedEnd;
+                    return unclaimed
+                            .firstOffset(from, end, scope)
+                            .thenCombine(
+                                    passed.firstOffset(topic, policy, readers, from, expiry.end()),
+                                    Math::min);
+                };
         // The end of a leader epoch may be known only in remote storage.
         Executor disk = partitions.host().disk();
         long deadlineNanos = clock.nanoTime() + DOWNLOAD_TIMEOUT.toNanos();

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.kq.broker.partition.Hold;
 import io.kq.broker.partition.core.share.Preview;
 import io.kq.protocol.ErrorCode;
+import io.kq.protocol.RejectedException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -32,6 +33,8 @@ final class UnclaimedJobs {
     enum Scope {
         /** All jobs. A damaged record fails the search. */
         ALL,
+        /** Jobs that are not due yet. A damaged record fails the search. */
+        FUTURE,
         /**
          * Jobs that are at most {@link #WORKER_WAIT} overdue. A damaged record ends the search
          * without a result, so that retention may delete it.
@@ -67,7 +70,7 @@ final class UnclaimedJobs {
         return search(Math.max(from, searchedEnd), end, scope, reads, DOWNLOAD_POLLS_MAX)
                 .exceptionallyCompose(
                         failure ->
-                                scope != Scope.ALL
+                                (scope == Scope.RECENT || scope == Scope.SAMPLE)
                                                 && Failures.rejection(failure).code()
                                                         == ErrorCode.STORAGE_FAULT
                                         ? completedFuture(end)
@@ -82,7 +85,8 @@ final class UnclaimedJobs {
     }
 
     private boolean isJob(Preview.Entry record, Scope scope) {
-        long oldestMillis = environment.clock().epochMillis() - WORKER_WAIT.toMillis();
+        long overdueMillisMax = scope == Scope.FUTURE ? 0 : WORKER_WAIT.toMillis();
+        long oldestMillis = environment.clock().epochMillis() - overdueMillisMax;
         return record.isScheduled()
                 && (scope == Scope.ALL || record.deliverAtMillis() > Math.max(0, oldestMillis));
     }
@@ -93,7 +97,14 @@ final class UnclaimedJobs {
             return completedFuture(end);
         }
         if (pollsLeft == 0) {
-            return completedFuture(offset);
+            // Returning the offset would record a job in a topic that may have none.
+            if (scope != Scope.SAMPLE) {
+                searchedEnd = offset;
+            }
+            return failedFuture(
+                    new RejectedException(
+                            ErrorCode.NOT_READY,
+                            "The log is being downloaded from remote storage."));
         }
         return log.apply(new Preview.Request(offset, ENTRIES_PER_READ))
                 .thenCompose(

@@ -196,11 +196,21 @@ class HoldRecorderTest {
         assertThat(
                         new ShareSnapshot(24, 0, twoOpen, fifteenFinished)
                                 .withParked(3)
-                                .skippedJobsEnd())
+                                .skippedJobsEnd(0))
                 .isEqualTo(4);
-        assertThat(new ShareSnapshot(15, 0, List.of(), fifteenFinished).skippedJobsEnd()).isZero();
-        assertThat(ShareSnapshot.startingAt(9, 0, ShareSnapshot.Skipped.NO_JOBS).skippedJobsEnd())
+        assertThat(new ShareSnapshot(15, 0, List.of(), fifteenFinished).skippedJobsEnd(0)).isZero();
+        assertThat(ShareSnapshot.startingAt(9, 0, ShareSnapshot.Skipped.NO_JOBS).skippedJobsEnd(0))
                 .isZero();
+    }
+
+    @Test
+    void aTruncationDoesNotLowerAStartThatTheTopicHasRecorded() {
+        ShareSnapshot fromTen =
+                new ShareSnapshot(25, 0, List.of(), new ShareTotals(15, 0, 0, 0, 0));
+        long recorded = fromTen.skippedJobsEnd(0);
+
+        assertThat(fromTen.truncatedTo(18).skippedJobsEnd(recorded)).isEqualTo(10);
+        assertThat(fromTen.truncatedTo(7).skippedJobsEnd(recorded)).isEqualTo(7);
     }
 
     @Test

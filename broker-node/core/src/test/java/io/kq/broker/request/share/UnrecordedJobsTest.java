@@ -170,6 +170,73 @@ class UnrecordedJobsTest {
                 () -> expireAll() == JOB && node.configChanges.toString().contains("skipped=0:3"));
     }
 
+    @Test
+    void aSkipIsRecordedForCopiesWithoutAnOptIn() {
+        metadata.apply(new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_5));
+        assertThat(fetchWithDelays(Duration.ZERO)).isEmpty();
+        eventually("the group's start", this::hasStarted);
+        setHolders("origin=" + jobs.topicId() + "@0,hold.ms=1,group=workers");
+
+        eventually("the record of the skip", () -> expireAll() == END && recordsSkip(END));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTORED", "PROMOTED"})
+    void aGroupThatGainsDelaysInACopyHasFinishedNoJob(History history) {
+        apply(history);
+        setHolders("origin=other@1,hold.ms=1,strict=true");
+        copyPosition(END);
+
+        eventually("the record of the skip", () -> expireAll() == JOB && recordsSkip(END));
+    }
+
+    @Test
+    void aPositionFromASourceWithoutHoldersHasFinishedTheJobsThatAreDue() {
+        apply(History.PROMOTED);
+        copyPosition(END);
+
+        eventually("retention", () -> expireAll() == END);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPositionFromASourceWithoutHoldersHasSkippedAJobThatIsNotDue(boolean compaction) {
+        long dueMillis = Clock.system().epochMillis() + Duration.ofDays(1).toMillis();
+        append(
+                List.of(
+                        new BatchRecord.Header(
+                                DeliveryTime.HEADER, DeliveryTime.format(dueMillis))));
+        append(List.of());
+        mirror(MirroredTopic.State.PROMOTED, List.of(END + 2));
+        copyPosition(END + 2);
+        String holders = "origin=" + jobs.topicId() + "@0,hold.ms=1,group=workers,strict=true";
+        setHolders(holders);
+
+        eventually(
+                "the record of the skip",
+                () -> {
+                    assertThat(compaction ? compactableEnd() : expireAll())
+                            .isLessThanOrEqualTo(END);
+                    return recordsSkip(END + 2);
+                });
+
+        setHolders(holders + ",released=0:5@0");
+        eventually("the release", () -> expireAll() == END + 2);
+    }
+
+    private void copyPosition(long offset) {
+        metadata.groupConfig("workers", "share.delivery.delay.ms", "0");
+        starts.put(jobs, new ShareStart(1, offset));
+    }
+
+    private void setHolders(String value) {
+        metadata.apply(new TopicConfigChanged(jobs.topicId(), HOLDERS, Optional.of(value)));
+    }
+
+    private boolean recordsSkip(long endOffset) {
+        return node.configChanges.toString().contains("skipped=0:" + endOffset);
+    }
+
     private boolean hasStarted() {
         return node.shares.node().describe("workers", starts).join().values().stream()
                 .flatMap(partition -> Stream.ofNullable(partition.backlog()))

@@ -5,18 +5,28 @@ import io.kq.broker.share.HoldPolicy;
 import io.kq.broker.share.QueueHolds;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.TopicImage;
+import io.kq.mirror.source.SourceAdmin;
+import io.kq.mirror.source.SourceException;
+import io.kq.mirror.source.SourceGroup;
 import io.kq.mirror.sync.Names;
 import io.kq.mirror.sync.Round;
+import io.kq.protocol.TopicPartition;
 import io.kq.protocol.config.JobHolders;
 import io.kq.protocol.config.TopicConfig;
 import io.kq.protocol.mirror.MirrorSelection;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Compares how long each cluster keeps a topic's unfinished jobs beyond its retention. */
 final class HoldComparison {
@@ -28,6 +38,9 @@ final class HoldComparison {
 
     /** Whether the mirror leaves groups out, and the source's topics do not name their holders. */
     private final boolean mayMissUnnamedGroups;
+
+    /** The result of {@link #leftOutHolders}, once a topic has needed it. */
+    private @Nullable Map<String, Set<String>> leftOut;
 
     HoldComparison(Round round) {
         this.round = round;
@@ -43,8 +56,7 @@ final class HoldComparison {
                 .byGroup()
                 .forEach(
                         (id, configs) -> {
-                            if (!configs.getOrDefault(GroupConfig.SHARE_DELIVERY_DELAY.key(), "-1")
-                                    .startsWith("-")) {
+                            if (setsDelay(configs)) {
                                 round.local()
                                         .groups()
                                         .queuePositions(id)
@@ -74,11 +86,56 @@ final class HoldComparison {
         if (stored.isPresent()) {
             return missingGroups(source, stored.get(), round.link().selection());
         }
-        return mayMissUnnamedGroups
-                        && !queueTopics.contains(topic)
-                        && holdOnSource(source, topic) > 0
-                ? Optional.of("a share group with delays")
-                : Optional.empty();
+        if (!mayMissUnnamedGroups || holdOnSource(source, topic) <= 0) {
+            return Optional.empty();
+        }
+        if (!queueTopics.contains(topic)) {
+            return Optional.of("a share group with delays");
+        }
+        if (leftOut == null) {
+            leftOut =
+                    leftOutHolders(
+                            round.source().admin(),
+                            Names.groups(round.link().selection()),
+                            round.report()::warn);
+        }
+        return Optional.ofNullable(leftOut.get(topic)).map(HoldComparison::named);
+    }
+
+    /**
+     * Returns, by topic, the source's share groups with delays that are not selected. The mirror's
+     * principal needs no access to them, so what it cannot read only goes to {@code warnings}.
+     */
+    static Map<String, Set<String>> leftOutHolders(
+            SourceAdmin source, Predicate<String> selected, Consumer<String> warnings) {
+        Map<String, Set<String>> byTopic = new HashMap<>();
+        try {
+            Map<String, SourceAdmin.Configs> configs =
+                    source.groupConfigs(selected.negate(), Set.of(), warnings);
+            Predicate<String> delaying =
+                    id -> configs.containsKey(id) && setsDelay(configs.get(id).values());
+            for (SourceGroup group : source.groups(delaying, false, warnings)) {
+                if (group.share()) {
+                    for (TopicPartition partition : group.positions().keySet()) {
+                        byTopic.computeIfAbsent(partition.topic(), first -> new TreeSet<>())
+                                .add(group.id());
+                    }
+                }
+            }
+        } catch (SourceException e) {
+            warnings.accept("Groups that are not copied may have jobs: " + e.getMessage());
+        }
+        return byTopic;
+    }
+
+    private static boolean setsDelay(Map<String, String> groupConfigs) {
+        return !groupConfigs
+                .getOrDefault(GroupConfig.SHARE_DELIVERY_DELAY.key(), "-1")
+                .startsWith("-");
+    }
+
+    private static String named(Collection<String> groups) {
+        return "share group '" + String.join("', '", groups) + "'";
     }
 
     private static Optional<String> missingGroups(
@@ -88,7 +145,7 @@ final class HoldComparison {
         return missing.isEmpty()
                         || TopicConfig.SHARE_RETENTION_HOLD_MS.number(source) == QueueHolds.OFF
                 ? Optional.empty()
-                : Optional.of("share group '" + String.join("', '", missing) + "'");
+                : Optional.of(named(missing));
     }
 
     /** Pure. {@code unrecorded} supplies the hold of a source topic that has recorded none. */

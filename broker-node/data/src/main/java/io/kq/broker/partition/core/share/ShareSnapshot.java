@@ -96,15 +96,18 @@ public record ShareSnapshot(
      * chose may have skipped jobs. If the snapshot does not record that start, this is the highest
      * start that leaves room for the records that the group has counted since. It is too high by
      * the number of offsets without a record, such as transaction markers.
+     *
+     * @param recordedEnd what the topic has recorded of earlier results, or 0. A truncation lowers
+     *     the end offset but not the counts, which would make a later result too low.
      */
-    public long skippedJobsEnd() {
+    public long skippedJobsEnd(long recordedEnd) {
         if (!skipped.equals(Skipped.NONE)) {
             return skipped.jobsEnd();
         }
         long finished =
                 totals.accepted() + totals.deadLettered() + totals.archived() + totals.deleted();
         long unfinished = parked + ranges.stream().mapToLong(Range::count).sum();
-        return Math.max(0, endOffset - finished - unfinished);
+        return Math.max(Math.min(recordedEnd, endOffset), endOffset - finished - unfinished);
     }
 
     /** The end of the offsets that the snapshot describes, including skipped ones. */
