@@ -42,6 +42,11 @@ class LedgerTest(unittest.TestCase):
                 self.assertIn(fault, result.stdout)
                 self.assertEqual(result.returncode, 1)
 
+    def test_a_record_acknowledged_without_an_offset_must_be_present(self) -> None:
+        events = [*EVENTS, "acknowledged 4 0 -1001"]
+        self.assertEqual(self.verify([1, 2, 3, 4], events).returncode, 0)
+        self.assertIn("1 lost", self.verify([1, 2, 3], events).stdout)
+
     def test_a_ledger_without_acknowledgements_proves_nothing(self) -> None:
         self.assertIn("does not match", self.verify([], ["started", "sent 1"]).stderr)
 

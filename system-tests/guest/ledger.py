@@ -21,12 +21,13 @@ import time
 import zlib
 from collections import Counter, deque
 from collections.abc import Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 PATIENCE_SECONDS = 900
 SECONDS_PER_RECORD = 0.5
 RECORD_BYTES = 1100  # kcat reads its input in blocks of 1 KiB
+UNKNOWN_OFFSET = -1001  # librdkafka reports this if it learns only from a retry or a later response that a write succeeded
 DELIVERED = re.compile(r"Message delivered to partition (\d+) \(offset (-?\d+)\)")
 
 
@@ -157,8 +158,9 @@ def stop(file: Path) -> None:
 def count_faults(ledger: Ledger, read: list[Record]) -> dict[str, int]:
     """Compares the ledger with the records of a topic, which are in the order of each partition's offsets."""
     by_partition = sorted(read, key=lambda record: record.partition)
+    present = {*read, *(replace(record, offset=UNKNOWN_OFFSET) for record in read)}
     return {
-        "lost": len(set(ledger.acknowledged) - set(read)),
+        "lost": len(set(ledger.acknowledged) - present),
         "duplicated": sum(count - 1 for count in Counter(record.number for record in read).values()),
         "reordered": sum(a.partition == b.partition and a.number > b.number for a, b in itertools.pairwise(by_partition)),
         "never sent": sum(record.number not in ledger.sent for record in read),
