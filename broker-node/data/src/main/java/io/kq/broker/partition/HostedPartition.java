@@ -140,7 +140,7 @@ final class HostedPartition {
                         tier,
                         context.timers(),
                         this::onLogRestarted,
-                        startConfirmation::confirm);
+                        startConfirmation);
         this.unavailable = notReady("is opening its log of ");
     }
 

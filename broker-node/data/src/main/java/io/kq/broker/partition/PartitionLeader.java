@@ -110,7 +110,7 @@ public final class PartitionLeader implements PartitionRoute {
         this.core = new GuardedLeaderCore(core, log.breaker());
         this.proposals = proposals;
         this.clock = clock;
-        this.writeBlock = new WriteBlock(PartitionTier.none(log.partition()));
+        this.writeBlock = new WriteBlock(PartitionTier.none(log.partition()), () -> false);
         this.state = initialState;
         this.followers = new ReplicaLinks(partition, initialState.term().leaderEpoch());
         this.reads =

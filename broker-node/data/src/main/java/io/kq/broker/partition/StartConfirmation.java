@@ -31,7 +31,7 @@ final class StartConfirmation {
     /** Null if the topic had no uploads at the start, and once the start is confirmed. */
     private volatile @Nullable UnconfirmedStart start;
 
-    private boolean confirmed;
+    private volatile boolean confirmed;
 
     /** Whether a write or deletion of the file is queued or running. */
     private volatile boolean busy;
@@ -50,6 +50,7 @@ final class StartConfirmation {
     /**
      * Whether the replica may take a role. The first call records the start. If that fails, it is
      * repeated in the background, because only a leader can delete records to free a full disk.
+     * Meanwhile {@link #isUnrecorded} stops a leader's writes.
      */
     boolean tryRecord(PartitionLog log, ReplicaIo io) {
         if (!begun) {
@@ -77,11 +78,24 @@ final class StartConfirmation {
         if (open == null || busy) {
             return;
         }
-        if (confirmed || pointer().filter(open::appliesTo).isEmpty()) {
+        if (isSettled(open)) {
             run(io, () -> deleteFrom(log));
         } else if (unsaved) {
             run(io, () -> saveIn(log));
         }
+    }
+
+    /**
+     * Whether the file is needed but missing. After a crash, the next start would take the records
+     * that were written meanwhile for older ones, and a restore would replace them. Any thread.
+     */
+    boolean isUnrecorded() {
+        UnconfirmedStart open = start;
+        return unsaved && open != null && !isSettled(open);
+    }
+
+    private boolean isSettled(UnconfirmedStart open) {
+        return confirmed || pointer().filter(open::appliesTo).isEmpty();
     }
 
     /** Whether {@link #tick} can have anything to do. */

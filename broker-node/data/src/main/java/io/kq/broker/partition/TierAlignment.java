@@ -50,8 +50,8 @@ final class TierAlignment {
     private final EventLoop loop;
     private final Consumer<PartitionLog> onRestarted;
 
-    /** Runs when the object store has responded, and has nothing that the metadata lacks. */
-    private final Runnable onStoreConfirmed;
+    /** Is told when the object store has responded, and has nothing that the metadata lacks. */
+    private final StartConfirmation start;
 
     private final MissedTombstones missedTombstones = new MissedTombstones();
 
@@ -87,13 +87,13 @@ final class TierAlignment {
             PartitionTier tier,
             EventLoop loop,
             Consumer<PartitionLog> onRestarted,
-            Runnable onStoreConfirmed) {
+            StartConfirmation start) {
         this.name = name;
         this.tier = tier;
-        this.writeBlock = new WriteBlock(tier);
+        this.writeBlock = new WriteBlock(tier, start::isUnrecorded);
         this.loop = loop;
         this.onRestarted = onRestarted;
-        this.onStoreConfirmed = onStoreConfirmed;
+        this.start = start;
     }
 
     void setLeaderEpoch(int epoch) {
@@ -175,7 +175,7 @@ final class TierAlignment {
     private void markChecked(boolean confirmed) {
         storeChecked = true;
         if (confirmed) {
-            onStoreConfirmed.run();
+            start.confirm();
         }
     }
 

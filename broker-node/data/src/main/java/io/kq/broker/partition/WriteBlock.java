@@ -1,5 +1,6 @@
 package io.kq.broker.partition;
 
+import java.util.function.BooleanSupplier;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
@@ -9,16 +10,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rejects a partition's writes while the object store has uploads that the metadata does not know,
  * for example after the disks were restored from a snapshot. New records would otherwise reuse the
- * offsets of the uploaded ones. Any thread may call it.
+ * offsets of the uploaded ones. It also rejects them while that is neither ruled out nor recorded
+ * as possible. Any thread may call it.
  */
 final class WriteBlock {
     private final PartitionTier tier;
+    private final BooleanSupplier startIsUnrecorded;
     private volatile @Nullable Cause cause;
 
     private record Cause(long generation, String reason) {}
 
-    WriteBlock(PartitionTier tier) {
+    WriteBlock(PartitionTier tier, BooleanSupplier startIsUnrecorded) {
         this.tier = tier;
+        this.startIsUnrecorded = startIsUnrecorded;
     }
 
     /**
@@ -42,6 +46,12 @@ final class WriteBlock {
      * stopped pointing to the set of objects for which it was set.
      */
     void check(TopicPartition name) {
+        if (startIsUnrecorded.getAsBoolean()) {
+            throw new RejectedException(
+                    ErrorCode.NOT_READY,
+                    name + " takes no writes until its disk has room for the file unconfirmed-start,"
+                            + " or the object store has been checked");
+        }
         Cause found = cause;
         if (found != null
                 && tier.image()
