@@ -53,6 +53,7 @@ final class BackedUpNode implements AutoCloseable {
     private final Path directory;
     private final Set<Feature> features;
     private final List<String> settings;
+    private final String nodeAddress;
     private final Map<String, Object> client;
     private final AtomicLong skippedMillis = new AtomicLong();
     private @Nullable InJvmNode node;
@@ -67,13 +68,14 @@ final class BackedUpNode implements AutoCloseable {
         this.directory = directory;
         this.features = features;
         this.client = Map.of("bootstrap.servers", "127.0.0.1:" + port);
+        this.nodeAddress = "127.0.0.1:" + (port + 2);
         this.settings =
                 new ArrayList<>(
                         List.of(
                                 "listeners=127.0.0.1:" + port,
                                 "metadata.listener=127.0.0.1:" + (port + 1),
-                                "node.listener=127.0.0.1:" + (port + 2),
-                                "metadata.peers=0@127.0.0.1:" + (port + 2),
+                                "node.listener=" + nodeAddress,
+                                "metadata.peers=0@" + nodeAddress,
                                 "admin.listener=127.0.0.1:0",
                                 "coordination.shards=1",
                                 "drain.timeout=1s",
@@ -87,6 +89,11 @@ final class BackedUpNode implements AutoCloseable {
                                 "log.cleaner.backoff.ms=100"));
         settings.addAll(List.of(more));
         start();
+    }
+
+    /** The address at which other nodes would reach it. */
+    String nodeAddress() {
+        return nodeAddress;
     }
 
     private Path disk() {

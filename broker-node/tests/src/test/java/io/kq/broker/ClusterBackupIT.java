@@ -5,6 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.kq.broker.backup.RunningCluster;
+import io.kq.broker.rpc.backup.GrpcRecordKeys;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import io.kq.broker.backup.StoredPoints;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,6 +104,51 @@ class ClusterBackupIT {
             assertThat(node.read("input")).containsExactly("2 key=second");
             node.stop();
             assertThat(node.command("verify --read-all")).contains("can be restored");
+        }
+    }
+
+    @Test
+    void aConnectorThatWritesACompactedTopicSkipsNothing() throws Exception {
+        try (BackedUpNode node = new BackedUpNode(directory)) {
+            try (Admin admin = node.admin();
+                    KafkaProducer<String, String> producer = node.producer(Map.of())) {
+                create(admin, "table", Map.of("cleanup.policy", "compact"));
+                create(admin, "progress", Map.of("cleanup.policy", "compact"));
+                String offsetKey = "[\"shop\",{\"table\":\"orders\"}]";
+                producer.send(new ProducerRecord<>("table", "0", "row")).get();
+                producer.send(new ProducerRecord<>("progress", offsetKey, "1")).get();
+                assertThat(firstKey(node, "progress")).isEqualTo(offsetKey);
+
+                node.awaitPoint();
+                FutureTask<?> point = new FutureTask<>(node::awaitPoint, true);
+                new Thread(point).start();
+                for (int row = 1; !point.isDone(); row++) {
+                    producer.send(new ProducerRecord<>("table", "" + row, "row")).get();
+                    producer.send(new ProducerRecord<>("progress", offsetKey, "" + (row + 1))).get();
+                }
+                point.get();
+            }
+            node.restore();
+            node.start();
+
+            List<String> progress = node.read("progress");
+            String position = progress.get(progress.size() - 1).replaceFirst(".*=", "");
+            assertThat(node.read("table")).hasSizeGreaterThanOrEqualTo(Integer.parseInt(position));
+        }
+    }
+
+    /** As the cut of a restore point reads it. */
+    private static String firstKey(BackedUpNode node, String topic) throws Exception {
+        ManagedChannel channel =
+                Grpc.newChannelBuilder(node.nodeAddress(), InsecureChannelCredentials.create()).build();
+        try {
+            RunningCluster.FirstKey first =
+                    new GrpcRecordKeys(0, id -> Optional.of(channel))
+                            .read(0, new io.kq.protocol.TopicPartition(topic, 0), 0)
+                            .get();
+            return new String(first.key().orElseThrow(), UTF_8);
+        } finally {
+            channel.shutdownNow();
         }
     }
 

@@ -28,6 +28,8 @@ import java.util.stream.IntStream;
  *
  * <p>A position is read before the records that it implies: groups, then compacted topics, where
  * Kafka Connect keeps its offsets, then all other topics, and last the schemas of their records.
+ * A connector can write to a compacted topic too, so those are read twice, and {@link
+ * ConnectOffsets} get the earlier ends.
  * Commit markers wait while the ends and the transactional groups are read, so a transaction is
  * committed in all its partitions and groups, or open in all and aborted by a restore.
  */
@@ -60,15 +62,17 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         source.coordinate(new CutStep(Phase.WATCH, id, holdMax));
         Map<String, Group> groups = new TreeMap<>();
         Map<TopicIdPartition, Long> ends = new HashMap<>();
+        Map<TopicIdPartition, Long> earlierEnds;
         MetadataImage image;
         try {
             source.groups().forEach(group -> groups.put(group.id(), group));
             Set<String> changed = source.coordinate(new CutStep(Phase.HOLD, id, holdMax));
             source.consumerGroups(changed).forEach(group -> groups.put(group.id(), group));
             image = source.image();
-            ends.putAll(logEnds(image, offline, ClusterCut::hasPositions));
+            earlierEnds = logEnds(image, offline, ClusterCut::isCompacted);
+            ends.putAll(logEnds(image, offline, ClusterCut::mayHavePositions));
             ends.putAll(
-                    logEnds(image, offline, topic -> isCompacted(topic) && !hasPositions(topic)));
+                    logEnds(image, offline, topic -> isCompacted(topic) && !mayHavePositions(topic)));
             ends.putAll(logEnds(image, offline, topic -> !isCompacted(topic)));
         } catch (RejectedException failure) {
             releaseAfter(failure);
@@ -76,6 +80,7 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         }
         long takenAtMillis = clock.epochMillis();
         source.coordinate(new CutStep(Phase.RELEASE, id, holdMax));
+        ends.putAll(new ConnectOffsets(source).select(earlierEnds, ends));
 
         ClusterBackup cut = MetadataBackup.of(image, takenAtMillis);
         return new PendingPoint(
@@ -107,8 +112,8 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         return partitions.stream().filter(id -> !offline.contains(id)).toList();
     }
 
-    /** Only its name tells Connect's offsets from a compacted topic that a connector writes. */
-    private static boolean hasPositions(TopicImage topic) {
+    /** A hint for applications other than Connect, which have no common format of keys. */
+    private static boolean mayHavePositions(TopicImage topic) {
         return isCompacted(topic) && topic.name().toLowerCase(Locale.ROOT).contains("offset");
     }
 

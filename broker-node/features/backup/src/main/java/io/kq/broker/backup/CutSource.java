@@ -1,5 +1,6 @@
 package io.kq.broker.backup;
 
+import java.util.Optional;
 import io.kq.metadata.completion.CutStep;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.TopicIdPartition;
@@ -33,6 +34,15 @@ public interface CutSource {
 
     /** The same for the high watermarks. */
     Map<TopicIdPartition, Long> logEnds(List<TopicIdPartition> partitions)
+            throws InterruptedException;
+
+    /**
+     * The key of the first record from an offset on, committed by its transaction or not. It has no
+     * bytes if the record has no key or is too large to read.
+     *
+     * @return empty if there is no record before {@code endOffset}
+     */
+    Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset)
             throws InterruptedException;
 
     /** The schema registry's current records. */

@@ -1,5 +1,7 @@
 package io.kq.broker.backup;
 
+import java.util.Optional;
+import io.kq.protocol.TopicPartition;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.transaction.TransactionRouter;
@@ -32,10 +34,20 @@ public record RunningCluster(
         TransactionRouter coordinators,
         LeaderOffsets starts,
         LeaderOffsets ends,
+        RecordKeys keys,
         Clock clock)
         implements CutSource {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    /** Reads one batch at a partition's leader. */
+    @FunctionalInterface
+    public interface RecordKeys {
+        CompletableFuture<FirstKey> read(int leaderId, TopicPartition partition, long offset);
+    }
+
+    /** The key of a batch's first record, which a marker lacks, and the offset after the batch. */
+    public record FirstKey(Optional<byte[]> key, long nextOffset) {}
 
     @Override
     public MetadataImage image() {
@@ -98,6 +110,31 @@ public record RunningCluster(
     public Map<TopicIdPartition, Long> logEnds(List<TopicIdPartition> partitions)
             throws InterruptedException {
         return ClusterExport.await(ends.of(partitions, image()));
+    }
+
+    @Override
+    public Optional<byte[]> firstKey(TopicIdPartition id, long offset, long endOffset)
+            throws InterruptedException {
+        TopicImage topic = image().topic(id.topicId()).orElseThrow(RunningCluster::unreadable);
+        TopicPartition name = new TopicPartition(topic.name(), id.partition());
+        int leaderId = image().partition(id).orElseThrow(RunningCluster::unreadable).leader();
+        long next = offset;
+        while (next < endOffset) {
+            FirstKey first = ClusterExport.await(keys.read(leaderId, name, next));
+            if (first.key().isPresent()) {
+                return first.key();
+            }
+            if (first.nextOffset() <= next) {
+                throw unreadable();
+            }
+            next = first.nextOffset();
+        }
+        return Optional.empty();
+    }
+
+    private static RejectedException unreadable() {
+        return new RejectedException(
+                ErrorCode.NO_LEADER, "the newest records of a compacted topic cannot be read");
     }
 
     @Override

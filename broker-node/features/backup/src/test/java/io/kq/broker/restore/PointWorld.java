@@ -1,5 +1,6 @@
 package io.kq.broker.restore;
 
+import java.nio.charset.StandardCharsets;
 import io.kq.broker.backup.CutSource;
 import io.kq.log.remote.MemoryObjectStore;
 import io.kq.metadata.completion.CommitGate;
@@ -55,6 +56,7 @@ final class PointWorld implements CutSource {
         GROUPS_NOT_READ_AGAIN,
         ENDS_BEFORE_GROUPS,
         CONNECTOR_OFFSETS_READ_LATE,
+        CONNECTOR_OFFSETS_UNRECOGNIZED,
         ELECTION_UNNOTICED,
         OLD_FOOTERS_DECIDE
     }
@@ -62,7 +64,7 @@ final class PointWorld implements CutSource {
     final MemoryObjectStore store = new MemoryObjectStore();
     final ManualClock clock = new ManualClock();
     final ModelLog orders = new ModelLog("orders", 0);
-    final ModelLog sourceOffsets = new ModelLog("source-offsets", 1);
+    final ModelLog sourceOffsets = new ModelLog("progress", 1);
     final ModelLog invoices = new ModelLog("invoices", 2);
     final ModelLog changelog = new ModelLog("changelog", 3);
     final ModelLog letters = new ModelLog("letters", 4);
@@ -76,6 +78,7 @@ final class PointWorld implements CutSource {
 
     private final RandomSource random;
     private final Bug bug;
+    private final boolean ordersAreCompacted;
     private final ManualEventLoop loop = new ManualEventLoop(clock);
     private final List<Stage> stages =
             List.of(
@@ -159,6 +162,7 @@ final class PointWorld implements CutSource {
     PointWorld(RandomSource random, Bug bug) {
         this.random = random;
         this.bug = bug;
+        this.ordersAreCompacted = random.nextInt(2) == 0;
     }
 
     /** A few random events. */
@@ -205,6 +209,7 @@ final class PointWorld implements CutSource {
         for (ModelLog log : logs) {
             boolean compacted =
                     log == changelog
+                            || (log == orders && ordersAreCompacted)
                             || (log == sourceOffsets && bug != Bug.CONNECTOR_OFFSETS_READ_LATE);
             PartitionState state =
                     new PartitionState(List.of(0), List.of(0), List.of(), 0, log.epoch, 0);
@@ -293,6 +298,15 @@ final class PointWorld implements CutSource {
             }
         }
         return ends;
+    }
+
+    @Override
+    public Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset) {
+        run();
+        boolean isOffset =
+                partition.equals(sourceOffsets.id()) && bug != Bug.CONNECTOR_OFFSETS_UNRECOGNIZED;
+        String key = isOffset ? "[\"shop\",{\"table\":\"orders\"}]" : "[\"shop\",7]";
+        return Optional.of(key.getBytes(StandardCharsets.UTF_8));
     }
 
     @Override

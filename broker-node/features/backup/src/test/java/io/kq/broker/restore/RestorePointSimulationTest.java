@@ -67,6 +67,7 @@ class RestorePointSimulationTest {
         "GROUPS_NOT_READ_AGAIN, exactly once",
         "ENDS_BEFORE_GROUPS, skips no job",
         "CONNECTOR_OFFSETS_READ_LATE, skips no order",
+        "CONNECTOR_OFFSETS_UNRECOGNIZED, skips no order",
         "ELECTION_UNNOTICED, history of the cut",
         "OLD_FOOTERS_DECIDE, remote reads agree"
     })

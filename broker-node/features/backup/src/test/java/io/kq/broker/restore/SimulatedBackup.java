@@ -160,6 +160,11 @@ final class SimulatedBackup implements CutSource {
     }
 
     @Override
+    public Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset) {
+        return Optional.of(new byte[0]);
+    }
+
+    @Override
     public List<RegistryRecord> schemas() {
         return List.of();
     }

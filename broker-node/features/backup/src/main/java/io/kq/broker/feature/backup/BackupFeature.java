@@ -1,5 +1,6 @@
 package io.kq.broker.feature.backup;
 
+import io.kq.broker.rpc.backup.GrpcRecordKeys;
 import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.backup.BackupSwitch;
 import io.kq.broker.backup.BackupUploader;
@@ -210,6 +211,7 @@ public final class BackupFeature {
                 host.requests().transactions().router(),
                 new LeaderOffsets(leaders::find),
                 ends,
+                new GrpcRecordKeys(host.nodeId(), host.channels()),
                 clock);
     }
 
