@@ -1,5 +1,6 @@
 package io.kq.metadata.decision;
 
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
@@ -103,6 +104,9 @@ final class ConfigLevels {
         }
         if (key.equals(JobHoldSettings.STRICT)) {
             Capability.RECORDED_JOB_HOLDS.require(image.cluster().metadataVersion(), key);
+        }
+        if (key.equals(ProducerIdRange.STRICT)) {
+            Capability.OWN_PRODUCER_IDS.require(image.cluster().metadataVersion(), key);
         }
         if (key.startsWith("topic.policy.")) {
             Capability.TOPIC_POLICY.require(image.cluster().metadataVersion(), key);

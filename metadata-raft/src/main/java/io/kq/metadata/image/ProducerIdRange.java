@@ -1,5 +1,7 @@
 package io.kq.metadata.image;
 
+import io.kq.metadata.record.ChangedDefault;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.record.Capability;
 
@@ -12,6 +14,9 @@ import io.kq.metadata.record.Capability;
  * therefore starts at an id of its own, far above Kafka's, and its ids advance with the clock.
  */
 public final class ProducerIdRange {
+
+    /** The cluster-wide setting that makes all low ids {@linkplain #isForeign foreign}. */
+    public static final String STRICT = "producer.retry.strict.enable";
 
     /** An id that no cluster which counts from 0, as Kafka and earlier releases do, will reach. */
     private static final long FLOOR = 1L << 40;
@@ -62,10 +67,9 @@ public final class ProducerIdRange {
     }
 
     /**
-     * Whether another cluster may have issued the id. That is so for all low ids, although an
-     * upgraded cluster has issued some of them itself. They are exempt until the upgrade is
-     * finalized, so that its restarts fail no retry of a client that restamps its records. An image
-     * that lags can be wrong about the newest block.
+     * Whether another cluster may have issued the id. An upgraded cluster has issued low ids
+     * itself, perhaps to clients that restamp their retries, so those count only with {@link
+     * #STRICT}. An image that lags can be wrong about the newest block.
      */
     public static boolean isForeign(long producerId, MetadataImage image) {
         if (producerId >= image.nextProducerId()) {
@@ -75,9 +79,14 @@ public final class ProducerIdRange {
         if (restored > 0) {
             return producerId < restored;
         }
-        return producerId < START_MIN
-                ? image.cluster().supports(Capability.OWN_PRODUCER_IDS)
-                : producerId < randomStart(image.cluster());
+        return producerId < START_MIN ? isStrict(image) : producerId < randomStart(image.cluster());
+    }
+
+    private static boolean isStrict(MetadataImage image) {
+        String value = image.brokerConfigs().of(BrokerConfigChanged.ALL).get(STRICT);
+        return value == null
+                ? image.cluster().hasDefault(ChangedDefault.STRICT_RETRIES)
+                : Boolean.parseBoolean(value);
     }
 
     /**

@@ -103,7 +103,7 @@ public enum Capability {
     RECORDED_JOB_HOLDS(10, "recorded holds on jobs"),
     CONTROLLER_TERMS(10, "the detection of rolled-back metadata"),
     RESTORED_PRODUCERS(10, "the protection of a restored topic's producers"),
-    OWN_PRODUCER_IDS(10, "the comparison of timestamps in retries under low producer ids"),
+    OWN_PRODUCER_IDS(10, "the strict check of retries under low producer ids"),
     OBJECT_TRIMMING(10, "purges within an object"),
     PURGE_AUTHORS(10, "purges that name their cluster"),
     RECORDED_EXPIRY(10, "recorded expiry in the bucket"),

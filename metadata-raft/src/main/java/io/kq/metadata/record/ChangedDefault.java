@@ -35,6 +35,8 @@ public enum ChangedDefault {
                     + " topic's active segment is left uncompacted, as in Kafka."),
     /** The default of {@code group.share.retention.strict.enable}. */
     STRICT_JOB_HOLDS(FeatureLevel.METADATA_0_6, ""),
+    /** The default of {@code producer.retry.strict.enable}. */
+    STRICT_RETRIES(FeatureLevel.METADATA_0_6, ""),
     UNSUBSCRIBED_OFFSETS_EXPIRE(
             FeatureLevel.METADATA_0_6,
             "`offsets.retention` expires the offsets of topics that a running group has left.");

@@ -44,6 +44,7 @@ class ConfigLevelsTest {
     @ParameterizedTest
     @CsvSource({
         "group.share.retention.strict.enable, true",
+        "producer.retry.strict.enable, true",
         "max.connections.per.ip, 5",
         "max.connections.per.ip.overrides, 10.0.0.1:5",
         "max.connection.creation.rate, 5",

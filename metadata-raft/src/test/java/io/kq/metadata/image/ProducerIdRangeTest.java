@@ -2,6 +2,8 @@ package io.kq.metadata.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.ClusterCreated;
@@ -72,12 +74,41 @@ class ProducerIdRangeTest {
 
     /** Its own older producers have the same ids as those that move here from Kafka. */
     @Test
-    void aFinalizedUpgradeMakesAllLowIdsForeignAndIssuesNoMore() {
+    void anUpgradedClusterTakesLowIdsForForeignOnlyAfterItsOptIn() {
         long first = ProducerIdRange.next(cluster("c", 1_000), CREATED);
         MetadataImage finalized = finalized(first + 1_000);
+        MetadataImage strict = with(finalized, strict("true"));
 
-        assertThat(ProducerIdRange.isForeign(7, finalized)).isTrue();
-        assertThat(ProducerIdRange.isForeign(first, finalized)).isFalse();
+        assertThat(ProducerIdRange.isForeign(7, finalized)).isFalse();
+        assertThat(ProducerIdRange.isForeign(7, strict)).isTrue();
+        assertThat(ProducerIdRange.isForeign(first, strict)).isFalse();
+    }
+
+    @Test
+    void aNewClusterTakesLowIdsForForeign() {
+        long first = ProducerIdRange.next(cluster("c", 1_000), CREATED);
+        MetadataImage created =
+                with(
+                        finalized(first + 1_000),
+                        new FeatureLevelChanged(FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_6));
+
+        assertThat(ProducerIdRange.isForeign(7, created)).isTrue();
+        assertThat(ProducerIdRange.isForeign(7, with(created, strict("false")))).isFalse();
+    }
+
+    private static MetadataRecord strict(String value) {
+        return new BrokerConfigChanged(
+                BrokerConfigChanged.ALL, "producer.retry.strict.enable", Optional.of(value));
+    }
+
+    private static MetadataImage with(MetadataImage image, MetadataRecord change) {
+        return ImageTransition.applyStrictly(image, List.of(change)).after();
+    }
+
+    @Test
+    void aFinalizedUpgradeIssuesNoMoreLowIds() {
+        long first = ProducerIdRange.next(cluster("c", 1_000), CREATED);
+
         assertThat(ProducerIdRange.lowest(finalized(1_000))).isBetween(1L << 46, first);
     }
 

@@ -336,8 +336,10 @@ public final class ConfigSources {
                 throw StartRefusedException.config(
                         "INVALID_CONFIG", conflict.get(), "lower the first or raise the second");
             }
-            if (settings.find(ShareGroupKeys.STRICT_RETENTION).isPresent()) {
-                throw notForOneNode(ShareGroupKeys.STRICT_RETENTION, settings);
+            for (ConfigKey<Boolean> key : List.of(ShareGroupKeys.STRICT_RETENTION, ProducerKeys.STRICT_RETRIES)) {
+                if (settings.find(key).isPresent()) {
+                    throw notForOneNode(key, settings);
+                }
             }
             Optional<String> lockout = BoundKeys.conflict(settings);
             if (lockout.isPresent()) {

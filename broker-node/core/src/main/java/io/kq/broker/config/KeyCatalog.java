@@ -146,6 +146,7 @@ public final class KeyCatalog {
                     MirrorKeys.CONFIG_DIR,
                     MirrorKeys.SYNC_INTERVAL,
                     ProducerKeys.PRODUCER_ID_EXPIRATION,
+                    ProducerKeys.STRICT_RETRIES,
                     NodeKeys.MAX_MESSAGE_BYTES,
                     NodeKeys.FLUSH,
                     NodeKeys.DISK_RESERVE,
@@ -219,6 +220,7 @@ public final class KeyCatalog {
                     DiskKeys.SLOW_DEMOTION,
                     ShareGroupKeys.RETENTION_HOLD,
                     ShareGroupKeys.STRICT_RETENTION,
+                    ProducerKeys.STRICT_RETRIES,
                     NodeKeys.LOGGING_LEVEL);
 
     /** All settings, in the order of the reference. */

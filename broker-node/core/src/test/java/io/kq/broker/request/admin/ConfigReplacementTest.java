@@ -21,6 +21,7 @@ class ConfigReplacementTest {
                 "disk.slow.demotion.enable",
                 "group.share.retention.hold.ms",
                 "group.share.retention.strict.enable",
+                "producer.retry.strict.enable",
                 "remote.backup.keep.deleted"
             })
     void anOptInOfAnUpgradedClusterChangesOnlyIfItIsNamed(String name) {
