@@ -9,16 +9,16 @@ import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.kq.broker.backup.RunningCluster;
-import io.kq.broker.rpc.backup.GrpcRecordKeys;
-import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import io.kq.broker.backup.StoredPoints;
+import io.kq.broker.rpc.backup.GrpcRecordKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -124,7 +124,8 @@ class ClusterBackupIT {
                 new Thread(point).start();
                 for (int row = 1; !point.isDone(); row++) {
                     producer.send(new ProducerRecord<>("table", "" + row, "row")).get();
-                    producer.send(new ProducerRecord<>("progress", offsetKey, "" + (row + 1))).get();
+                    producer.send(new ProducerRecord<>("progress", offsetKey, "" + (row + 1)))
+                            .get();
                 }
                 point.get();
             }
@@ -140,7 +141,8 @@ class ClusterBackupIT {
     /** As the cut of a restore point reads it. */
     private static String firstKey(BackedUpNode node, String topic) throws Exception {
         ManagedChannel channel =
-                Grpc.newChannelBuilder(node.nodeAddress(), InsecureChannelCredentials.create()).build();
+                Grpc.newChannelBuilder(node.nodeAddress(), InsecureChannelCredentials.create())
+                        .build();
         try {
             RunningCluster.FirstKey first =
                     new GrpcRecordKeys(0, id -> Optional.of(channel))

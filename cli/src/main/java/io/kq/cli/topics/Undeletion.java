@@ -221,8 +221,8 @@ final class Undeletion {
         remaining.forEach(session::warn);
         // No node knows the other nodes' directories, and some nodes may be down.
         session.notice(
-                "A purge does not reach logs that were set aside. Delete this topic's partitions/*.kept and"
-                        + " partitions/*.stray on each broker that has any.");
+                "A purge does not reach logs that were set aside. Delete this topic's"
+                        + " partitions/*.kept and partitions/*.stray on each broker that has any.");
     }
 
     private static void print(Session session, JsonText json, String name, String sentence) {

@@ -1,9 +1,9 @@
 package io.kq.metadata.decision;
 
-import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.JobHoldSettings;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.image.ProducerIdRange;
 import io.kq.metadata.record.Capability;
 import io.kq.protocol.MessageLimits;
 import io.kq.protocol.RejectedException;

@@ -1,9 +1,9 @@
 package io.kq.metadata.image;
 
-import io.kq.metadata.record.ChangedDefault;
-import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import io.kq.metadata.image.MetadataImage.ClusterInfo;
 import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.ChangedDefault;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 
 /**
  * Chooses the range from which a cluster allocates producer ids. Pure.

@@ -336,7 +336,8 @@ public final class ConfigSources {
                 throw StartRefusedException.config(
                         "INVALID_CONFIG", conflict.get(), "lower the first or raise the second");
             }
-            for (ConfigKey<Boolean> key : List.of(ShareGroupKeys.STRICT_RETENTION, ProducerKeys.STRICT_RETRIES)) {
+            for (ConfigKey<Boolean> key :
+                    List.of(ShareGroupKeys.STRICT_RETENTION, ProducerKeys.STRICT_RETRIES)) {
                 if (settings.find(key).isPresent()) {
                     throw notForOneNode(key, settings);
                 }

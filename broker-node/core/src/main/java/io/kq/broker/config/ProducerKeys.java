@@ -20,16 +20,17 @@ public final class ProducerKeys {
             ConfigKey.absent(
                             ProducerIdRange.STRICT,
                             ConfigType.flag(),
-                            "Whether a retry under a producer id that Kafka or an earlier release may"
-                                + " have issued must have the original's timestamps. Set it for all"
-                                + " brokers with `kq configs`: a node does not start with it in its own"
-                                + " settings. Needs `metadata.version` 10.")
+                            "Whether a retry under a producer id that Kafka or an earlier release"
+                                + " may have issued must have the original's timestamps. Set it for"
+                                + " all brokers with `kq configs`: a node does not start with it in"
+                                + " its own settings. Needs `metadata.version` 10.")
                     .asClusterWide()
                     .enabledSince(
                             ChangedDefault.STRICT_RETRIES.level(),
-                            "Tells a producer that has moved here from another cluster from an older one with"
-                                + " the same id, after step 6. First restart idempotent KafkaJS and Sarama"
-                                + " producers, which restamp their retries.")
+                            "Tells a producer that has moved here from another cluster from an"
+                                + " older one with the same id, after step 6. First restart"
+                                + " idempotent KafkaJS and Sarama producers, which restamp their"
+                                + " retries.")
                     .appliedByReader();
 
     private ProducerKeys() {}

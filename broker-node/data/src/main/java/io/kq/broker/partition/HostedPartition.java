@@ -136,11 +136,7 @@ final class HostedPartition {
         this.startConfirmation = new StartConfirmation(name, tier);
         this.tierAlignment =
                 new TierAlignment(
-                        name,
-                        tier,
-                        context.timers(),
-                        this::onLogRestarted,
-                        startConfirmation);
+                        name, tier, context.timers(), this::onLogRestarted, startConfirmation);
         this.unavailable = notReady("is opening its log of ");
     }
 

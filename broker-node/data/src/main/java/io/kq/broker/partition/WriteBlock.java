@@ -1,10 +1,10 @@
 package io.kq.broker.partition;
 
-import java.util.function.BooleanSupplier;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,8 +49,9 @@ final class WriteBlock {
         if (startIsUnrecorded.getAsBoolean()) {
             throw new RejectedException(
                     ErrorCode.NOT_READY,
-                    name + " takes no writes until its disk has room for the file unconfirmed-start,"
-                            + " or the object store has been checked");
+                    name
+                            + " takes no writes until its disk has room for the file"
+                            + " unconfirmed-start, or the object store has been checked");
         }
         Cause found = cause;
         if (found != null

@@ -1,8 +1,8 @@
 package io.kq.broker.partition;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.broker.partition.follower.ReplicaIo;
 import io.kq.log.LogTiering;
@@ -36,7 +36,13 @@ class StartConfirmationTest {
     private static final TopicIdPartition ID = new TopicIdPartition(new UUID(1, 1), 0);
 
     private final PartitionTier tier =
-            new PartitionTier(ID, StartConfirmationTest::image, TierLinks.NONE, Runnable::run, Optional::empty, () -> LogHolds.NONE);
+            new PartitionTier(
+                    ID,
+                    StartConfirmationTest::image,
+                    TierLinks.NONE,
+                    Runnable::run,
+                    Optional::empty,
+                    () -> LogHolds.NONE);
     private final StartConfirmation start = new StartConfirmation(NAME, tier);
     private final WriteBlock block = new WriteBlock(tier, start::isUnrecorded);
     private final ReplicaIo io = new InlineIo();
@@ -100,7 +106,8 @@ class StartConfirmationTest {
     }
 
     private static <T> T stub(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     private static MetadataImage image() {
@@ -108,7 +115,13 @@ class StartConfirmationTest {
         List<MetadataRecord> records =
                 List.of(
                         new ClusterCreated("c", 1, 1, 0),
-                        new TopicCreated(ID.topicId(), "t", List.of(state), Map.of("remote.storage.enable", "true"), false, 1),
+                        new TopicCreated(
+                                ID.topicId(),
+                                "t",
+                                List.of(state),
+                                Map.of("remote.storage.enable", "true"),
+                                false,
+                                1),
                         new TierChanged(new TierFact.Pointer(ID, TierPointer.initial(1, 0))));
         return ImageRecords.restore(records, 1, 1);
     }

@@ -27,11 +27,11 @@ import java.util.stream.IntStream;
  * Reads a consistent state of the running cluster. One use; blocking.
  *
  * <p>A position is read before the records that it implies: groups, then compacted topics, where
- * Kafka Connect keeps its offsets, then all other topics, and last the schemas of their records.
- * A connector can write to a compacted topic too, so those are read twice, and {@link
- * ConnectOffsets} get the earlier ends.
- * Commit markers wait while the ends and the transactional groups are read, so a transaction is
- * committed in all its partitions and groups, or open in all and aborted by a restore.
+ * Kafka Connect keeps its offsets, then all other topics, and last the schemas of their records. A
+ * connector can write to a compacted topic too, so those are read twice, and {@link ConnectOffsets}
+ * get the earlier ends. Commit markers wait while the ends and the transactional groups are read,
+ * so a transaction is committed in all its partitions and groups, or open in all and aborted by a
+ * restore.
  */
 record ClusterCut(CutSource source, long id, Duration holdMax) {
 
@@ -72,7 +72,10 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
             earlierEnds = logEnds(image, offline, ClusterCut::isCompacted);
             ends.putAll(logEnds(image, offline, ClusterCut::mayHavePositions));
             ends.putAll(
-                    logEnds(image, offline, topic -> isCompacted(topic) && !mayHavePositions(topic)));
+                    logEnds(
+                            image,
+                            offline,
+                            topic -> isCompacted(topic) && !mayHavePositions(topic)));
             ends.putAll(logEnds(image, offline, topic -> !isCompacted(topic)));
         } catch (RejectedException failure) {
             releaseAfter(failure);

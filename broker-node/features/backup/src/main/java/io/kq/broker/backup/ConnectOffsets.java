@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Recognizes the topics with the offsets of Kafka Connect's source connectors by their keys, because
- * they can have any name. Blocking.
+ * Recognizes the topics with the offsets of Kafka Connect's source connectors by their keys,
+ * because they can have any name. Blocking.
  */
 record ConnectOffsets(CutSource source) {
 

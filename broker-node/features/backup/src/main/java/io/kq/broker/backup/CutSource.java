@@ -1,6 +1,5 @@
 package io.kq.broker.backup;
 
-import java.util.Optional;
 import io.kq.metadata.completion.CutStep;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.protocol.TopicIdPartition;
@@ -8,6 +7,7 @@ import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.schema.RegistryRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**

@@ -1,7 +1,5 @@
 package io.kq.broker.backup;
 
-import java.util.Optional;
-import io.kq.protocol.TopicPartition;
 import io.kq.broker.request.RequestContext;
 import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.transaction.TransactionRouter;
@@ -12,6 +10,7 @@ import io.kq.metadata.image.TopicImage;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
+import io.kq.protocol.TopicPartition;
 import io.kq.protocol.backup.ClusterBackup.Group;
 import io.kq.protocol.schema.RegistryRecord;
 import io.kq.runtime.Clock;
@@ -19,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,5 @@
 package io.kq.broker.restore;
 
-import java.nio.charset.StandardCharsets;
 import io.kq.broker.backup.CutSource;
 import io.kq.log.remote.MemoryObjectStore;
 import io.kq.metadata.completion.CommitGate;
@@ -29,6 +28,7 @@ import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.kq.broker.feature.backup;
 
-import io.kq.broker.rpc.backup.GrpcRecordKeys;
 import io.kq.broker.admin.RemoteMetrics;
 import io.kq.broker.backup.BackupSwitch;
 import io.kq.broker.backup.BackupUploader;
@@ -28,6 +27,7 @@ import io.kq.broker.request.admin.LeaderOffsets;
 import io.kq.broker.request.schema.LazyRegistry;
 import io.kq.broker.restore.TopicCopies;
 import io.kq.broker.rpc.GrpcServices;
+import io.kq.broker.rpc.backup.GrpcRecordKeys;
 import io.kq.broker.rpc.backup.RestorePointService;
 import io.kq.broker.rpc.backup.TopicCopyService;
 import io.kq.broker.rpc.group.GrpcLogStarts;

@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Calls FetchOnce on a leader's node port, on behalf of the node {@code nodeId}. Any thread. */
-public record GrpcRecordKeys(int nodeId, NodeChannels channels) implements RunningCluster.RecordKeys {
+public record GrpcRecordKeys(int nodeId, NodeChannels channels)
+        implements RunningCluster.RecordKeys {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
     private static final int WAIT_MILLIS = 2_000;
@@ -34,11 +35,20 @@ public record GrpcRecordKeys(int nodeId, NodeChannels channels) implements Runni
                                         .setTopic(partition.topic())
                                         .setPartition(partition.partition())
                                         .setOffset(offset)
-                                        .setIsolation(IsolationLevel.ISOLATION_LEVEL_READ_UNCOMMITTED)
-                                        .setForbidStale(true).setMaxBytes(1))
+                                        .setIsolation(
+                                                IsolationLevel.ISOLATION_LEVEL_READ_UNCOMMITTED)
+                                        .setForbidStale(true)
+                                        .setMaxBytes(1))
                         .build();
         return channels.toNode(leaderId)
-                .map(channel -> UnaryCall.forward(channel, LogServiceGrpc.getFetchOnceMethod(), request, TIMEOUT, nodeId))
+                .map(
+                        channel ->
+                                UnaryCall.forward(
+                                        channel,
+                                        LogServiceGrpc.getFetchOnceMethod(),
+                                        request,
+                                        TIMEOUT,
+                                        nodeId))
                 .orElseGet(() -> UnaryCall.unknownAddress(leaderId))
                 .thenApply(response -> firstKey(response, offset));
     }
@@ -56,7 +66,9 @@ public record GrpcRecordKeys(int nodeId, NodeChannels channels) implements Runni
             return new FirstKey(Optional.of(new byte[0]), offset + 1);
         }
         return new FirstKey(
-                data.getPlain().getRecordsList().stream().findFirst().map(first -> first.getKey().toByteArray()),
+                data.getPlain().getRecordsList().stream()
+                        .findFirst()
+                        .map(first -> first.getKey().toByteArray()),
                 data.getNextOffset());
     }
 }
