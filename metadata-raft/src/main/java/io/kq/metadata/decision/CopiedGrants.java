@@ -75,13 +75,27 @@ public final class CopiedGrants {
     }
 
     /**
-     * Checks a change to ACLs or memberships.
+     * Checks a change to ACLs or memberships. Denials and removals are never refused.
      *
      * @throws RejectedException FAILED_PRECONDITION if it brings a user of an own topic, or one of
      *     its names, under a copied entry
      */
     public static void check(List<MetadataRecord> change, MetadataImage image) {
-        ofRunningMirrors(image).forEach(grants -> grants.requireNoNewOverlap(change));
+        for (CopiedGrants grants : ofRunningMirrors(image)) {
+            List<MetadataRecord> added = change.stream().filter(grants::mayAddOwnUse).toList();
+            if (!added.isEmpty()) {
+                grants.requireNoNewOverlap(added);
+            }
+        }
+    }
+
+    /** The mirror notes each ACL before it writes it, so its own writes skip the costly check. */
+    private boolean mayAddOwnUse(MetadataRecord record) {
+        if (record instanceof AclCreated created) {
+            return created.binding().permission() == AclPermission.ALLOW
+                    && image.mirrors().note(link.name(), noteOf(created)).isEmpty();
+        }
+        return record instanceof MembershipChanged member && member.present();
     }
 
     /** Below that level, no entry is known to be copied, and no refusal could be overridden. */
@@ -227,7 +241,7 @@ public final class CopiedGrants {
                         "Mirror '%s' has copied %s, which would apply to %s this cluster's own"
                                 + " topic '%s'.%s To allow that, repeat your 'kq mirror create'"
                                 + " command with '--replace --accept scope:%s' added. Otherwise"
-                                + " pause the mirror, delete what it has copied, repeat this"
+                                + " pause the mirror, delete that entry, repeat this"
                                 + " request, and resume.",
                         link.name(),
                         describe(entry),
@@ -249,9 +263,11 @@ public final class CopiedGrants {
                     acl.type(),
                     acl.name());
         }
-        return entry instanceof MembershipChanged member
-                ? "the membership of user '" + member.membership().user() + "'"
-                : "the password of user '" + ((ScramCredentialChanged) entry).user() + "'";
+        if (entry instanceof MembershipChanged member) {
+            UserMembership one = member.membership();
+            return "the membership of user '" + one.user() + "' in group '" + one.group() + "'";
+        }
+        return "the password of user '" + ((ScramCredentialChanged) entry).user() + "'";
     }
 
     /**
@@ -271,11 +287,16 @@ public final class CopiedGrants {
                     "An application that it would affect was just added here. The next sync tries"
                             + " again.");
         }
-        boolean exists =
-                entry instanceof AclCreated acl
-                        ? image.acls().bindings().contains(acl.binding())
-                        : entry instanceof MembershipChanged one
-                                && image.acls().groups().memberships().contains(one.membership());
-        return exists ? List.of() : List.of(entry);
+        return exists(entry, image) ? List.of() : List.of(entry);
+    }
+
+    private static boolean exists(MetadataRecord entry, MetadataImage image) {
+        if (entry instanceof ScramCredentialChanged login) {
+            ScramCredential stored = image.users().of(login.user()).get(login.mechanism());
+            return login.credential().equals(Optional.ofNullable(stored));
+        }
+        return entry instanceof MembershipChanged member
+                ? image.acls().groups().memberships().contains(member.membership())
+                : image.acls().bindings().contains(((AclCreated) entry).binding());
     }
 }

@@ -175,6 +175,10 @@ record OwnApplications(
         if (topic.isPresent()) {
             return Optional.of(new Overlap(topic.get(), "the applications of"));
         }
+        if (grant.type() == ResourceType.TOPIC) {
+            // Most grants are on topics, and none of those overlaps one of the names.
+            return Optional.empty();
+        }
         for (Map.Entry<AclBinding, String> one : names.entrySet()) {
             AclBinding own = one.getKey();
             if (AclPatterns.overlap(grant, own) && !own.principal().equals(grant.principal())) {

@@ -199,8 +199,9 @@ public final class MirrorScope {
             return existing;
         }
         if (appliesToCopies(acl)) {
-            // The mirrored groups lose nothing, because they get literal ACLs instead.
-            return isGrantOnGroups(acl)
+            // The mirrored groups lose nothing, because they get literal ACLs instead. A grant that
+            // is here already must keep following the source, or its revocation would wait.
+            return isGrantOnGroups(acl) && !rules.bindings().contains(acl)
                     ? conflictOfOwnGrant(
                             acl,
                             grant ->

@@ -185,6 +185,50 @@ class LaterApplicationsTest {
         assertThat(allows("shop", "GROUP:app-hr")).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRevokedPrefixIsDeletedAlthoughItCoversTheUnusedNameOfAnOwnUser(boolean imported) {
+        createPayroll();
+        if (imported) {
+            local.grant(SHOP_GROUPS, HR_TOPIC, HR_GROUP);
+        }
+        mirrorWith(SHOP_GROUPS);
+        local.grant(HR_TOPIC, "acl ALLOW User:hr DESCRIBE GROUP:app-hr");
+        // An imported prefix is adopted by the first sync after its group has been copied.
+        accept();
+        assertThat(local.read()).containsKey(SHOP_GROUPS);
+
+        source.write(SHOP_GROUPS, ABSENT);
+        accept();
+
+        assertThat(allows("shop", "GROUP:app-shop")).isFalse();
+    }
+
+    @Test
+    void removingAMemberIsNeverRefused() {
+        east.createTopic("returns", Map.of());
+        mirrorWith("password hr", "acl ALLOW Group:staff READ returns");
+        mirror.run(new MirrorCommand.Promote(List.of("returns"), false, Duration.ofSeconds(5)));
+        add(local, "member hr");
+        createPayroll();
+        local.grant(HR_TOPIC);
+
+        local.write("member hr", ABSENT);
+
+        assertThat(allows("hr", "returns")).isFalse();
+    }
+
+    @Test
+    void aPasswordMayArriveByAnotherWayDuringTheSync() {
+        mirrorWith();
+        add(source, "password hr");
+        west.beforeNext(AlterScramCredentials.class, () -> add(local, "password hr"));
+
+        accept();
+
+        assertThat(local.read()).containsEntry("password hr", "1");
+    }
+
     @Test
     void aCopiedPrefixIsNarrowedWhenAGroupUnderItConsumesAnOwnTopic() {
         mirrorWith(SHOP_GROUPS);
