@@ -68,9 +68,11 @@ record OwnApplications(
         users.keySet()
                 .removeAll(usersOf(moved, acl -> acl.type() == ResourceType.TOPIC, image).keySet());
 
+        Map<Principal, String> sets = setsContaining(users, image);
         Map<AclBinding, String> names = new TreeMap<>();
         for (AclBinding acl : image.acls().bindings()) {
             topicOf(acl.principal(), users)
+                    .or(() -> Optional.ofNullable(sets.get(acl.principal())))
                     .filter(topic -> assignsName(acl) && isLocal.test(acl))
                     .ifPresent(topic -> names.put(acl, topic));
         }
@@ -108,6 +110,20 @@ record OwnApplications(
             }
         }
         return users;
+    }
+
+    /** The user groups, and {@code User:*}, through which one of the users can get a name. */
+    private static Map<Principal, String> setsContaining(
+            Map<Principal, String> users, MetadataImage image) {
+        Map<Principal, String> sets = new HashMap<>();
+        users.values().stream()
+                .min(String::compareTo)
+                .ifPresent(topic -> sets.put(Principal.ANYBODY, topic));
+        for (UserMembership one : image.acls().groups().memberships()) {
+            topicOf(new Principal(one.user()), users)
+                    .ifPresent(topic -> sets.putIfAbsent(Principal.group(one.group()), topic));
+        }
+        return sets;
     }
 
     /** IdempotentWrite is useless without a right on a topic. */

@@ -125,6 +125,18 @@ class LaterApplicationsTest {
         local.grant(own);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Group:staff", "User:*"})
+    void anOwnUserGetsNoSuchNameThroughAnotherPrincipal(String principal) {
+        mirrorWith(SHOP_GROUPS);
+        createPayroll();
+        add(local, "member hr");
+        local.grant(HR_TOPIC);
+
+        assertThatThrownBy(() -> local.grant("acl ALLOW " + principal + " READ GROUP:app-hr"))
+                .hasMessageContainingAll("User:shop", "'app-hr'", OVERRIDE);
+    }
+
     @Test
     void theStepThatCompletesTheApplicationIsRefused() {
         mirrorWith(SHOP_GROUPS);
