@@ -26,6 +26,8 @@ SCRIPTS = {
     "operator-run": ("slow", "system-tests/operator-run.sh --seed=1 --steps=9"),
     "kafka-clients": ("slow", "system-tests/clients/run.sh --quick"),
     "upgrade-from-0.5.0": ("slow", "system-tests/release/rolling-upgrade.sh 0.5.0"),
+    "containers": ("slow", "sh -c 'deploy/image.sh && ONLY=\"^(?!kafka)\" system-tests/container/run.sh'"),
+    "kafka-images": ("rotation", "sh -c 'deploy/image.sh && ONLY=^kafka system-tests/container/run.sh'"),
     "console": ("rotation", "system-tests/console/check.sh"),
     "console-tasks": ("rotation", "system-tests/console/tasks.sh"),
     "streams-and-connect": ("rotation", "examples/systems/run.sh --quick"),
@@ -58,13 +60,10 @@ SCRIPTS = {
     "s3-server-tls": ("all", "broker-node/features/remote-s3/with-minio.sh .ci/junit S3ServerTest"),
     "spring-boot": ("all", "examples/spring-boot/run.sh"),
     "systemd-service": ("all", "system-tests/service.sh"),
-    "containers": ("all", "sh -c 'deploy/image.sh && system-tests/container/run.sh'"),
-    "dockerfile": (
-        "all",
-        ".ci/in-copy --java-25 sh -c 'system-tests/container/build-dockerfile.sh $JAVA_HOME oci.tar && system-tests/container/run.sh oci.tar'",
-    ),
+    "guest-docker": ("all", "system-tests/guest/run.sh --fresh docker"),
+    "guest-kubernetes": ("all", "system-tests/guest/run.sh --fresh kubernetes"),
+    "guest-arm64": ("all", "system-tests/guest/run.sh --fresh arm64"),
     "pods": ("all", "sh -c 'deploy/image.sh && system-tests/pods/run.sh all'"),
-    "pods-upgrade": ("all", "sh -c 'deploy/image.sh && system-tests/pods/upgrade.sh 23a0b86b8'"),
     "artifacts": ("all", "sh -c 'out=$(mktemp -d) && system-tests/artifacts/check.sh $out && rm -r $out'"),
     "release": ("all", ".ci/in-copy deploy/release.sh"),
     "windows": ("all", ".ci/in-copy system-tests/windows/run.sh"),
@@ -121,14 +120,19 @@ PROCESSES = {
     "planted-bug": WHOLE_MACHINE,
     "restore-drill": WHOLE_MACHINE,
     "kafka-streams": WHOLE_MACHINE,
-    # They build, and the first three write the same image.
+    # They build. The first three write the same image as the guest's jobs.
     "containers": WHOLE_MACHINE,
+    "kafka-images": WHOLE_MACHINE,
     "pods": WHOLE_MACHINE,
-    "pods-upgrade": WHOLE_MACHINE,
     "artifacts": WHOLE_MACHINE,
 }
-# The fault run judges recovery times, and a build uses all cores.
-WHOLE_MACHINE_PROGRAMS = ("system-tests/fault-run.sh", "system-tests/release/faults-after-upgrade.sh", ".ci/in-copy")
+# The fault run judges recovery times, and a build or an emulator uses all cores.
+WHOLE_MACHINE_PROGRAMS = (
+    "system-tests/fault-run.sh",
+    "system-tests/release/faults-after-upgrade.sh",
+    "system-tests/guest/run.sh",
+    ".ci/in-copy",
+)
 
 # Outside the default build. system-tests/README.md has their commands.
 SEPARATE_PROJECTS = ("examples/spring-boot", "system-tests/artifacts", "system-tests/kafka-conformance")

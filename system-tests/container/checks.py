@@ -11,10 +11,10 @@ import traceback
 from dataclasses import replace
 from pathlib import Path
 
-from engine import Container, Engine, eventually, run
+from engine import Container, Engine, run
 from kafka_images import KAFKA_CHECKS
 from mirrors import MIRROR_CHECKS
-from sources import Spec, compose, docker_run, dockerfile, documented
+from sources import CHECKOUT, Spec, compose, docker_run, dockerfile, documented
 
 WARNING = "this development node is not secured"
 SCHEMA = {"schema": '"string"'}
@@ -51,10 +51,6 @@ def succeeds(port: int, path: str, body: object = None) -> str:
     return text
 
 
-def published(container: Container, target: int) -> int:
-    return next(port.published for port in container.spec.ports if port.target == target)
-
-
 def brokers(listing: str) -> list[str]:
     """The advertised addresses in the output of `kcat -L -J`."""
     return sorted(broker["name"] for broker in json.loads(listing)["brokers"])
@@ -68,8 +64,8 @@ def kq_consume(address: str) -> list[str]:
     return ["consume", "-b", address, "--topic", "orders", "--from-beginning", "--until-end"]
 
 
-def has_records(output: str, expected: list[str] = RECORDS) -> None:
-    assert sorted(output.splitlines()) == sorted(expected), output
+def has_records(output: str) -> None:
+    assert sorted(output.splitlines()) == sorted(RECORDS), output
 
 
 def write_from_host(client: int, console: int, registry: int) -> None:
@@ -85,9 +81,9 @@ def write_from_host(client: int, console: int, registry: int) -> None:
         run("kcat", "-P", "-b", f"localhost:{client}", "-t", "orders", "-p", str(partition), "-z", codec, text=record)
 
 
-def read_from_host(engine: Engine, client: int, registry: int, expected: list[str] = RECORDS) -> None:
-    has_records(run(*kcat_consume(f"localhost:{client}")), expected)
-    has_records(run(engine.files / "opt/kq/bin/kq", *kq_consume(f"localhost:{client}")), expected)
+def read_from_host(engine: Engine, client: int, registry: int) -> None:
+    has_records(run(*kcat_consume(f"localhost:{client}")))
+    has_records(run(engine.files / "opt/kq/bin/kq", *kq_consume(f"localhost:{client}")))
     assert json.loads(succeeds(registry, "/subjects/customers-value/versions/1"))["schema"] == SCHEMA["schema"]
 
 
@@ -114,6 +110,10 @@ def image_starts_as_the_dockerfile_says(engine: Engine) -> None:
     assert engine.user != "0"
 
 
+def compose_accepts_the_file_of_three_nodes(_: Engine) -> None:
+    assert [spec.name for spec in compose(CHECKOUT / "compose.yaml")] == ["kq-0", "kq-1", "kq-2"]
+
+
 def development_node_serves_the_host_and_other_containers(engine: Engine) -> None:
     spec = docker_run(documented("docker run"))
     assert not spec.environment and not spec.arguments
@@ -128,16 +128,6 @@ def development_node_serves_the_host_and_other_containers(engine: Engine) -> Non
     assert not node.is_healthy()
     node.signal(signal.SIGCONT)
     node.stop()
-
-
-def new_container_on_other_ports_without_an_executable_tmp_has_the_data(engine: Engine) -> None:
-    spec = docker_run(["--read-only", "--tmpfs", "/tmp", *documented("docker run", "KQ_DEV=true")])
-    (node,) = start(engine, spec)
-    client = published(node, 9092)
-    assert client != 9092 and brokers(run("kcat", "-L", "-J", "-b", f"localhost:{client}")) == [f"127.0.0.1:{client}"]
-    read_from_host(engine, client, published(node, 8081))
-    succeeds(published(node, 8080), "/api/v1/topics", {"name": "payments"})
-    has_records(node.exec("kq", *kq_consume("localhost:9092")))
 
 
 def configured_node_does_not_become_a_development_node(engine: Engine) -> None:
@@ -162,46 +152,12 @@ def health_check_follows_the_settings_file_and_tls(engine: Engine) -> None:
     start(engine, Spec("kq", arguments=["server", "start", "--config", "kq.properties"], volumes=volumes))
 
 
-def compose_nodes_serve_the_host_and_other_containers(engine: Engine) -> None:
-    nodes = start(engine, *compose({}))
-    eventually("three brokers", lambda: len(brokers(run("kcat", "-L", "-J", "-b", "localhost:9092"))) == 3)
-    assert brokers(run("kcat", "-L", "-J", "-b", "localhost:9092")) == [f"127.0.0.1:{port}" for port in (9092, 9102, 9112)]
-    write_from_host(9092, 8080, 8081)
-    read_from_host(engine, 9112, 8101)
-    read_from_another_container(engine, "kq-0:9092", ["kq-0:9092", "kq-1:9092", "kq-2:9092"])
-    service, *command = documented("docker compose exec")
-    next(node for node in nodes if node.spec.name == service).exec(*command)
-
-    nodes[0].stop()
-    run("kcat", "-P", "-b", "localhost:9102", "-t", "orders", text="without kq-0")
-    nodes[0].start()
-    nodes[0].await_health()
-
-    # As `docker compose down`: all at once.
-    for node in nodes:
-        node.signal(signal.SIGTERM)
-    for node in nodes:
-        node.await_clean_stop()
-
-
-def new_compose_containers_on_other_ports_and_addresses_have_the_data(engine: Engine) -> None:
-    first, second, third = compose({"CLIENT_PORT_0": "29092", "CONSOLE_PORT_0": "28080", "REGISTRY_PORT_0": "28081"})
-    start(engine, second, third, first)  # each gets the address that another one had
-    expected = [f"127.0.0.1:{port}" for port in (29092, 9102, 9112)]
-    eventually("the new addresses", lambda: brokers(run("kcat", "-L", "-J", "-b", "localhost:29092")) == expected)
-    read_from_host(engine, 29092, 28081, [*RECORDS, "without kq-0"])
-    eventually("a healthy cluster", lambda: json.loads(succeeds(28080, "/api/v1/health")).get("healthy", False))
-
-
-# In this order: a check of new containers reads the volumes of the one before it.
 CHECKS = (
     image_starts_as_the_dockerfile_says,
+    compose_accepts_the_file_of_three_nodes,
     development_node_serves_the_host_and_other_containers,
-    new_container_on_other_ports_without_an_executable_tmp_has_the_data,
     configured_node_does_not_become_a_development_node,
     health_check_follows_the_settings_file_and_tls,
-    compose_nodes_serve_the_host_and_other_containers,
-    new_compose_containers_on_other_ports_and_addresses_have_the_data,
 )
 
 

@@ -18,6 +18,7 @@ from sources import Spec, dockerfile_health
 
 SUBNET = "10.89.0"
 TIMEOUT_SECONDS = 90
+QUICK_JVM = "-XX:TieredStopAtLevel=1"  # no node here runs long enough to gain from the other compiler
 
 
 def run(*command: str | Path, text: str = "", environment: dict[str, str] | None = None) -> str:
@@ -36,10 +37,12 @@ def eventually(what: str, condition: Callable[[], bool]) -> None:
 
 def require_docker_manifest(layout: Path, oci_manifest: dict[str, Any]) -> None:
     """Docker's classic image store loads the blobs that manifest.json names, and rejects an archive without it."""
+    if not (layout / "manifest.json").exists():
+        raise SystemExit("FAIL docker load would reject the archive: it has no manifest.json")
     (image,) = json.loads((layout / "manifest.json").read_text())
     expected = ["blobs/" + blob["digest"].replace(":", "/") for blob in (oci_manifest["config"], *oci_manifest["layers"])]
     if [image["Config"], *image["Layers"]] != expected or not image["RepoTags"]:
-        raise ValueError(f"manifest.json does not describe the image of index.json: {image}")
+        raise SystemExit(f"FAIL manifest.json does not describe the image of index.json: {image}")
 
 
 class Engine:
@@ -115,7 +118,7 @@ class Container:
         self.address = f"{SUBNET}.{number}"
         self.hostname = spec.hostname or self._id
         self._environment = dict(variable.split("=", 1) for variable in engine.config["Env"])
-        self._environment |= {"HOSTNAME": self.hostname, **spec.environment}
+        self._environment |= {"HOSTNAME": self.hostname, "KQ_JVM_OPTS": QUICK_JVM, **spec.environment}
         self._link = f"v{self._id}"
         run("ip", "netns", "add", self._id)
         run("ip", "link", "add", self._link, "type", "veth", "peer", "name", "eth0", "netns", self._id)

@@ -1,4 +1,4 @@
-"""Checks of the image in place of Kafka's: the Compose files in kafka/, and what Testcontainers does."""
+"""Checks of the image in place of Kafka's: the Compose files in kafka/, and start scripts."""
 
 import subprocess
 from collections.abc import Iterator
@@ -22,7 +22,7 @@ def await_ready(container: Container) -> None:
 
 
 def up(engine: Engine, name: str) -> list[Container]:
-    containers = [engine.start(spec) for spec in compose({}, FILES / f"{name}.yaml")]
+    containers = [engine.start(spec) for spec in compose(FILES / f"{name}.yaml")]
     for container in containers:
         await_ready(container)
         container.await_health()
@@ -128,7 +128,7 @@ def kafka_file_with_sasl_enforces_logins_and_acls(engine: Engine) -> None:
 def kafka_file_with_tls_presents_its_key_store(engine: Engine) -> None:
     secrets = engine.volume("secrets", "/etc/kafka/secrets")
     (secrets / "credentials").write_text("changeit\n")
-    keytool = (engine.files / "opt/java/bin/keytool", "-keystore", secrets / "kafka.p12", "-storepass", "changeit")
+    keytool = ("keytool", "-keystore", secrets / "kafka.p12", "-storepass", "changeit")
     run(*keytool, "-genkeypair", "-keyalg", "EC", "-dname", "CN=localhost", "-ext", "san=dns:localhost")
     run(*keytool, "-exportcert", "-rfc", "-file", secrets / "ca.pem")
     up(engine, "tls")
@@ -148,44 +148,6 @@ def kafka_file_with_pem_files_requires_a_certificate(engine: Engine) -> None:
     round_trip(*tls, f"-Xssl.certificate.location={certificate}", f"-Xssl.key.location={key}")
     cannot_write(*tls)
     assert "Nothing to format" in node.log() and "PRIVATE KEY" not in node.log()
-
-
-def kafka_modules_of_testcontainers_start_the_image(engine: Engine) -> None:
-    """The command, variables, script and awaited line of org.testcontainers.kafka's two containers."""
-    script = "/tmp/testcontainers_start.sh"
-    environment = {
-        "KAFKA_NODE_ID": "1",
-        "KAFKA_PROCESS_ROLES": "broker,controller",
-        "KAFKA_LISTENERS": "PLAINTEXT://:9092,BROKER://:9093,CONTROLLER://:9094",
-        "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP": "BROKER:PLAINTEXT,PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
-        "KAFKA_INTER_BROKER_LISTENER_NAME": "BROKER",
-        "KAFKA_CONTROLLER_LISTENER_NAMES": "CONTROLLER",
-        "KAFKA_CONTROLLER_QUORUM_VOTERS": "1@localhost:9094",
-        "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR": "1",
-        "KAFKA_OFFSETS_TOPIC_NUM_PARTITIONS": "1",
-        "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR": "1",
-        "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR": "1",
-        "KAFKA_LOG_FLUSH_INTERVAL_MESSAGES": str(2**63 - 1),
-        "KAFKA_GROUP_INITIAL_REBALANCE_DELAY_MS": "0",
-    }
-    for vendor in ("kafka", "confluent"):
-        spec = Spec(
-            name=vendor,
-            arguments=["sh", "-c", f"while [ ! -f {script} ]; do sleep 0.1; done; {script}"],
-            environment=environment,
-            ports=[Port("0.0.0.0", 32768, 9092)],
-            volumes={f"{vendor}-data": "/var/lib/kq", f"{vendor}-tmp": "/tmp"},
-            tmpfs={},
-        )
-        node = engine.start(spec)
-        copy = engine.volume(f"{vendor}-tmp", "/tmp") / "copy"
-        advertised = f"PLAINTEXT://localhost:32768,BROKER://{node.hostname}:9093"
-        copy.write_text(f"#!/bin/bash\nexport KAFKA_ADVERTISED_LISTENERS={advertised}\n/etc/{vendor}/docker/run \n")
-        copy.chmod(0o777)
-        copy.rename(copy.with_name(Path(script).name))
-        await_ready(node)
-        round_trip("-b", "localhost:32768")
-        node.remove()
 
 
 def kafka_start_script_edits_the_steps_and_adds_a_user(engine: Engine) -> None:
@@ -238,7 +200,6 @@ KAFKA_CHECKS = (
     kafka_file_with_sasl_enforces_logins_and_acls,
     kafka_file_with_tls_presents_its_key_store,
     kafka_file_with_pem_files_requires_a_certificate,
-    kafka_modules_of_testcontainers_start_the_image,
     kafka_start_script_edits_the_steps_and_adds_a_user,
     kafka_init_scripts_run_until_a_start_succeeds,
 )

@@ -45,11 +45,11 @@ def dockerfile_health() -> list[str]:
     return command
 
 
-def documented(prefix: str, containing: str = "") -> list[str]:
+def documented(prefix: str) -> list[str]:
     """The words after the prefix, of the first such command in docs/deploy/install.md or docs/deploy/containers.md."""
     pages = ("docs/deploy/install.md", "docs/deploy/containers.md")
     text = "".join((CHECKOUT / page).read_text() for page in pages).replace("\\\n", " ")
-    line = next(line for line in text.splitlines() if line.startswith(prefix + " ") and containing in line)
+    line = next(line for line in text.splitlines() if line.startswith(prefix + " "))
     return shlex.split(line.removeprefix(prefix), comments=True)
 
 
@@ -58,9 +58,7 @@ def docker_run(words: list[str]) -> Spec:
     parser = argparse.ArgumentParser(prog="docker run", allow_abbrev=False)
     parser.add_argument("-d", action="store_true", required=True)
     parser.add_argument("--name", required=True)
-    parser.add_argument("--read-only", action="store_true")  # the engine never mounts a writable root
-    parser.add_argument("--stop-timeout", type=int, default=10)
-    for option in ("-e", "-p", "-v", "--tmpfs"):
+    for option in ("-e", "-p", "-v"):
         parser.add_argument(option, action="append", default=[])
     parser.add_argument("image")
     parser.add_argument("arguments", nargs=argparse.REMAINDER)
@@ -71,15 +69,13 @@ def docker_run(words: list[str]) -> Spec:
         environment=dict(variable.split("=", 1) for variable in run.e),
         ports=[_port(mapping) for mapping in run.p],
         volumes=dict(volume.split(":") for volume in run.v),
-        tmpfs=_tmpfs(run.tmpfs) if run.read_only else {"/tmp": "exec"},
-        stop_seconds=run.stop_timeout,
     )
 
 
-def compose(variables: dict[str, str], file: Path = CHECKOUT / "compose.yaml") -> list[Spec]:
-    """Compose itself validates the file and substitutes the variables."""
+def compose(file: Path) -> list[Spec]:
+    """Compose itself validates the file."""
     command = ["docker-compose", "--file", str(file), "config", "--format", "json"]
-    config = subprocess.run(command, env={"PATH": os.environ["PATH"], **variables}, capture_output=True, text=True, check=False)
+    config = subprocess.run(command, env={"PATH": os.environ["PATH"]}, capture_output=True, text=True, check=False)
     assert config.returncode == 0 and not config.stderr, config.stderr
     return [
         Spec(

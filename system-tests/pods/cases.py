@@ -1,12 +1,11 @@
 """What a cluster lives through. Each case says what it saw; what it does not see in time raises NotSeen."""
 import json
-import signal
 import socket
 import time
 
 from client import Client
 from cluster import NotSeen, adding_to, await_that, print_cases
-from kafka_client import among_the_pods, behind_load_balancers
+from kafka_client import behind_load_balancers
 from network import Network, forwarded
 from pod import unverified
 
@@ -16,17 +15,6 @@ case = adding_to(CASES)
 
 def metadata_leader(load):
     return int(load.ask("metadata-leader"))
-
-
-@case("all pods are replaced, one after the other, each with a new address (kubectl rollout restart)")
-def roll(cluster, load):
-    before = {pod.address for pod in cluster.pods.values()}
-    began = time.monotonic()
-    cluster.roll()
-    if before & {pod.address for pod in cluster.pods.values()}:
-        raise NotSeen("a pod has its former address")
-    load.ask("bit", "all addresses are new")
-    return f"{len(before)} pods in {time.monotonic() - began:.0f} s"
 
 
 @case("a pod's machine is gone without a word; the pod comes back elsewhere, with its volume")
@@ -40,20 +28,6 @@ def reschedule(cluster, load):
     cluster.await_ready(lost)
     cluster.await_health()
     return f"kq-{lost} moved from {former} to {cluster.pods[lost].address}"
-
-
-@case("a pod's volume is lost: it comes back with an empty one, and is given its vote back")
-def volume(cluster, load):
-    lost = (metadata_leader(load) + 1) % 3
-    cluster.delete(lost)
-    cluster.delete_claim(lost)
-    load.ask("bit", "its data are gone")
-    began = time.monotonic()
-    cluster.create(lost)
-    cluster.await_ready(lost)
-    told = cluster.kq(lost, "cluster", "replace-voter", str(lost)).strip()
-    cluster.await_health()
-    return f"{told} Healthy {time.monotonic() - began:.0f} s after the new pod was made"
 
 
 @case("3 pods become 5, replicas move there; 5 become 3 again, each emptied first")
@@ -72,19 +46,6 @@ def scale(cluster, load):
         cluster.delete_claim(ordinal)
     cluster.await_health()
     return f"{sum(moved)} replicas went to kq-3 and kq-4, and back"
-
-
-@case("kill -9 of the process that leads the metadata")
-def kill_leader(cluster, load):
-    leader = metadata_leader(load)
-    pod = cluster.pods[leader]
-    pod.signal(signal.SIGKILL)
-    await_that("its process is gone", 10, lambda: not pod.ready)
-    load.ask("bit", "its process is gone")
-    await_that("another one leads", 30, lambda: metadata_leader(load) not in (leader, -1))
-    seen = f"kq-{leader} led, kq-{metadata_leader(load)} does now"
-    cluster.await_ready(leader)  # and no more: what comes next meets a node that is hardly back
-    return seen
 
 
 @case("certificates are renewed: the Secrets change, and no pod is started anew")
@@ -129,12 +90,6 @@ def port_forward(cluster, load):
         if lag != len(second):
             raise NotSeen(f"a lag of {lag}, not of {len(second)}")
     return f"{len(first)} lines went there and back, then a lag of {lag}; slowest command {client.slowest:.1f} s"
-
-
-@case("a Kafka client in the namespace bootstraps from the Service, writes to every broker and reads in a group")
-def kafka(cluster, load):
-    load.ask("bit", "a Kafka client connects")
-    return among_the_pods(cluster).round_trip("kafka-inside")
 
 
 @case("overlays/closed takes the place of overlays/prod: alice goes on by the ACLs that she was given before, a stranger does not")

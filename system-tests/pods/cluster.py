@@ -53,13 +53,13 @@ def print_cases(cases):
 class Cluster:
     """Pods by their ordinals.
 
-    `versions`: their templates by the version of kq, `this` and where there are others `former` and `next`; the oldest one
-    is what the cluster begins with. `certificates`: what `kq certs dev` made, for the Secrets; None: there are none.
+    `versions`: their templates by overlay; `this` is what the cluster
+    begins with. `certificates`: what `kq certs dev` made, for the Secrets; None: there are none.
     """
 
     def __init__(self, versions, directory, certificates):
         self.versions, self.network = versions, Network()
-        self.template = versions.get("former", versions["this"])  # of the pods that are created from now on
+        self.template = versions["this"]  # of the pods that are created from now on
         self._directory, self.certificates = Path(directory), certificates
         self.pods = {}
         Names(self._addresses).start()

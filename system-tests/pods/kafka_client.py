@@ -1,4 +1,4 @@
-"""kcat, as a Kafka client of the cluster: among the pods, or outside and behind one load balancer per pod."""
+"""kcat, as a Kafka client of the cluster: outside it, behind one load balancer per pod."""
 
 import contextlib
 import subprocess
@@ -45,10 +45,6 @@ class Kcat:
             raise NotSeen(f"kcat read {len(received)} records, and not the {len(sent)} that it wrote")
         brokers = sorted(line.split()[3] for line in self._run("-L") if line.startswith("  broker "))
         return f"kcat wrote and read {len(sent)} records at {', '.join(brokers)}"
-
-
-def among_the_pods(cluster: Cluster) -> Kcat:
-    return Kcat(cluster, f"{cluster.template.name}:{cluster.template.ports['client']}", [])
 
 
 @contextlib.contextmanager

@@ -1,5 +1,4 @@
 """Runs cases on one cluster and has all that its clients were told judged. Called by run.sh, in namespaces of its own."""
-import importlib
 import os
 import signal
 import subprocess
@@ -8,12 +7,12 @@ import time
 import traceback
 from pathlib import Path
 
+from cases import CASES
 from cluster import Cluster, NotSeen, say
 from load import Load, java
 from template import Image, Template
 
 ALL_MAX = 45 * 60
-CASES = importlib.import_module(os.environ["CASES"]).CASES
 
 
 def founded(cluster):
@@ -79,9 +78,6 @@ def main():
     signal.alarm(ALL_MAX)
     image = Image(os.environ["IMAGE"], work / "image")
     versions = {name: Template.read(work / f"{name}.json", image) for name in ("this", "closed", "external")}
-    for name in ("former", "next"):
-        if distribution := os.environ.get(name.upper()):
-            versions[name] = Template.read(work / f"{name}.json", image, distribution)
     certificates = work / "certificates" if versions["this"].projected() else None
     cluster = Cluster(versions, work, certificates)
     tell(True, f"start: {founded(cluster)}")

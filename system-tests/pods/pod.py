@@ -59,8 +59,6 @@ class Pod:
         mounts = [f"{self._directory / 'hosts'}=/etc/hosts", "/etc/resolv.conf=/etc/resolv.conf"]
         for volume, path in self._template.mounts():
             mounts.append(f"{self._volumes.get(volume, self._directory / 'tmp')}={path}")
-        if self._template.distribution:
-            mounts.append(f"{self._template.distribution}=/opt/kq")
         words = ["/usr/bin/nsenter", f"--net=/run/netns/{self._namespace}", "/usr/bin/unshare", "--mount", "--uts"]
         words += ["/usr/bin/bash", str(SANDBOX), self.name, str(self._template.user)]
         words += [str(self._template.image.root), str(self._directory / "root"), *mounts, "--", *self._template.command]

@@ -1,18 +1,18 @@
 #!/usr/bin/env bash
-# What a cluster lives through on Kubernetes, without Kubernetes: pods are namespaces of this machine in which the image
+# The overlays and faults that system-tests/guest does not run. Pods are namespaces of this machine in which the image
 # runs by the manifests of an overlay, with their settings, certificates, volumes, probes, hooks and grace, and with the
 # names and addresses that they would have. Clients write and read all the while; in the end it is judged whether
 # anything that was acknowledged is missing, as for system-tests/faults.
 #
 #   system-tests/pods/run.sh list
-#   system-tests/pods/run.sh all            # some 10 minutes
-#   system-tests/pods/run.sh roll renew
+#   system-tests/pods/run.sh all
+#   system-tests/pods/run.sh reschedule renew
 #
 # Needs root, iproute2, util-linux, python3, kcat, and what these make:
 #
 #   deploy/dist.sh && deploy/image.sh && mvn -q -Dfast -DskipTests -pl system-tests -am package
 #
-# upgrade.sh runs other cases by it. Env: OVERLAY (prod; closed; external; or dev, which has no certificates), STALL_MAX (seconds without an
+# Env: OVERLAY (prod; closed; external; or dev, which has no certificates), STALL_MAX (seconds without an
 # acknowledged write that a case may cost, default 10), MEMORY (of a pod, default 768m), KEEP=1 keeps the work directory.
 set -uo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd -P)
@@ -23,8 +23,7 @@ refuse() {
 }
 
 type -P python3 >/dev/null || refuse "there is no python3" "apt-get install python3"
-export CASES=${CASES:-cases}
-list=$(python3 -B "$here/$CASES.py")
+list=$(python3 -B "$here/cases.py")
 cases=$(cut -d ' ' -f 1 <<<"$list")
 [[ $# -gt 0 ]] || refuse "no case is named" "system-tests/pods/run.sh list"
 if [[ $1 == list ]]; then
@@ -59,19 +58,16 @@ trap 'exit 130' INT
 trap 'exit 143' TERM
 
 kubectl=$root/deploy/k8s/kubectl.sh
-# render NAME CHECKOUT OVERLAY: each version of kq has settings of its own
+# render NAME OVERLAY
 render() {
-  "$kubectl" kustomize "$2/deploy/k8s/overlays/$3" >"$work/$1.yaml" 2>"$work/kubectl.log" &&
+  "$kubectl" kustomize "$root/deploy/k8s/overlays/$2" >"$work/$1.yaml" 2>"$work/kubectl.log" &&
     "$kubectl" label --local -f "$work/$1.yaml" -o json runs-on=namespaces >"$work/$1.json" 2>>"$work/kubectl.log" ||
     refuse "the manifests cannot be rendered: $(tail -n 1 "$work/kubectl.log")" "$kubectl version --client"
 }
 overlay=${OVERLAY:-prod}
-render this "$root" "$overlay"
-render closed "$root" closed
-render external "$root" external
-for other in FORMER NEXT; do # distributions of other checkouts: upgrade.sh
-  if [[ -n ${!other-} ]]; then render "${other,,}" "${!other%/deploy/target/*}" "$overlay"; fi
-done
+render this "$overlay"
+render closed closed
+render external external
 # Two certificates for each node, of one authority: the second ones are there to be renewed to.
 certify() { "$KQ" certs dev --dir "$1" --nodes 5 --client admin --client alice --host kq --host '*.kq-headless' --host '*.kq-headless.kq.svc.cluster.local' --host '*.kq.example.org' >/dev/null 2>&1; }
 { certify "$work/certificates" && cp -r "$work/certificates" "$work/renewed" && rm "$work"/renewed/node-* && certify "$work/renewed"; } ||

@@ -29,14 +29,11 @@ class Image:
 
 
 class Template:
-    """The pods of the only StatefulSet among the objects.
+    """The pods of the only StatefulSet among the objects."""
 
-    `distribution`: one of another version of kq than the image's, or None.
-    """
-
-    def __init__(self, objects, image, distribution):
+    def __init__(self, objects, image):
         self._objects = objects
-        self.image, self.distribution = image, distribution
+        self.image = image
         self.set = self.one("StatefulSet")
         self.name = self.set["metadata"]["name"]
         self.service = self.set["spec"]["serviceName"]
@@ -51,14 +48,14 @@ class Template:
         self.ports = {port["name"]: port["containerPort"] for port in self.container["ports"]}
 
     @staticmethod
-    def read(file, image, distribution=None):
+    def read(file, image):
         """Of what `kubectl -o json` wrote: one document after the other."""
         text, objects = Path(file).read_text().strip(), []
         while text:
             found, end = json.JSONDecoder().raw_decode(text)
             objects.append(found)
             text = text[end:].lstrip()
-        return Template(objects, image, distribution)
+        return Template(objects, image)
 
     def one(self, kind, name=None):
         found = [o for o in self._objects if o["kind"] == kind and name in (None, o["metadata"]["name"])]
