@@ -8,7 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
-import io.kq.broker.backup.RunningCluster;
+import io.kq.broker.backup.CutSource.RecordKey;
+import io.kq.broker.backup.RunningCluster.FirstKey;
 import io.kq.broker.backup.StoredPoints;
 import io.kq.broker.rpc.backup.GrpcRecordKeys;
 import java.nio.file.Files;
@@ -33,6 +34,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with {@code remote.backup.enable} loses its disk. */
 @Tag("slow")
@@ -107,23 +110,23 @@ class ClusterBackupIT {
         }
     }
 
-    @Test
-    void aConnectorThatWritesACompactedTopicSkipsNothing() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"%d", "[\"copied\",{\"row\":%d}]"})
+    void aConnectorThatWritesACompactedTopicSkipsNothing(String keys) throws Exception {
         try (BackedUpNode node = new BackedUpNode(directory)) {
             try (Admin admin = node.admin();
                     KafkaProducer<String, String> producer = node.producer(Map.of())) {
                 create(admin, "table", Map.of("cleanup.policy", "compact"));
                 create(admin, "progress", Map.of("cleanup.policy", "compact"));
                 String offsetKey = "[\"shop\",{\"table\":\"orders\"}]";
-                producer.send(new ProducerRecord<>("table", "0", "row")).get();
+                producer.send(new ProducerRecord<>("table", keys.formatted(0), "row")).get();
                 producer.send(new ProducerRecord<>("progress", offsetKey, "1")).get();
-                assertThat(firstKey(node, "progress")).isEqualTo(offsetKey);
 
                 node.awaitPoint();
                 FutureTask<?> point = new FutureTask<>(node::awaitPoint, true);
                 new Thread(point).start();
                 for (int row = 1; !point.isDone(); row++) {
-                    producer.send(new ProducerRecord<>("table", "" + row, "row")).get();
+                    producer.send(new ProducerRecord<>("table", keys.formatted(row), "row")).get();
                     producer.send(new ProducerRecord<>("progress", offsetKey, "" + (row + 1)))
                             .get();
                 }
@@ -138,17 +141,44 @@ class ClusterBackupIT {
         }
     }
 
-    /** As the cut of a restore point reads it. */
-    private static String firstKey(BackedUpNode node, String topic) throws Exception {
+    @Test
+    void theCutReadsTheKeysOfAbortedRecordsAndTombstonesAndPassesMarkers() throws Exception {
+        try (BackedUpNode node = new BackedUpNode(directory);
+                Admin admin = node.admin();
+                KafkaProducer<String, String> producer =
+                        node.producer(
+                                Map.of(
+                                        "transactional.id", "connector",
+                                        "max.request.size", "8000000"))) {
+            create(
+                    admin,
+                    "progress",
+                    Map.of("cleanup.policy", "compact", "max.message.bytes", "8000000"));
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("progress", "aborted", "1")).get();
+            producer.abortTransaction();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("progress", "deleted", null)).get();
+            producer.send(new ProducerRecord<>("progress", "large", "x".repeat(5 << 20))).get();
+
+            assertThat(firstKey(node, 0).key()).contains(new RecordKey("aborted", true));
+            FirstKey marker = firstKey(node, 1);
+            assertThat(marker.nextOffset()).isGreaterThan(1);
+            assertThat(marker.key()).isIn(Optional.empty(), firstKey(node, 2).key());
+            assertThat(firstKey(node, 2).key()).contains(new RecordKey("deleted", true));
+            assertThat(firstKey(node, 3).key()).contains(new RecordKey("", false));
+        }
+    }
+
+    private static FirstKey firstKey(BackedUpNode node, long offset) throws Exception {
         ManagedChannel channel =
                 Grpc.newChannelBuilder(node.nodeAddress(), InsecureChannelCredentials.create())
                         .build();
         try {
-            RunningCluster.FirstKey first =
-                    new GrpcRecordKeys(0, id -> Optional.of(channel))
-                            .read(0, new io.kq.protocol.TopicPartition(topic, 0), 0)
-                            .get();
-            return new String(first.key().orElseThrow(), UTF_8);
+            return new GrpcRecordKeys(0, id -> Optional.of(channel))
+                    .read(0, new io.kq.protocol.TopicPartition("progress", 0), offset)
+                    .get();
         } finally {
             channel.shutdownNow();
         }

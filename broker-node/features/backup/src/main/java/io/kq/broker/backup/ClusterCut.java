@@ -2,6 +2,7 @@ package io.kq.broker.backup;
 
 import io.kq.metadata.completion.CutStep;
 import io.kq.metadata.completion.CutStep.Phase;
+import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.TopicImage;
 import io.kq.metadata.restore.MetadataBackup;
@@ -10,7 +11,6 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.protocol.backup.ClusterBackup;
 import io.kq.protocol.backup.ClusterBackup.Group;
-import io.kq.protocol.config.TopicConfig;
 import io.kq.runtime.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -26,21 +27,22 @@ import java.util.stream.IntStream;
 /**
  * Reads a consistent state of the running cluster. One use; blocking.
  *
- * <p>A position is read before the records that it implies: groups, then compacted topics, where
- * Kafka Connect keeps its offsets, then all other topics, and last the schemas of their records. A
- * connector can write to a compacted topic too, so those are read twice, and {@link ConnectOffsets}
- * get the earlier ends. Commit markers wait while the ends and the transactional groups are read,
- * so a transaction is committed in all its partitions and groups, or open in all and aborted by a
- * restore.
+ * <p>A position is read before the records that it implies: groups, then {@link ConnectOffsets},
+ * then other compacted topics, where applications keep state, then all other topics, and last the
+ * schemas of their records. Commit markers wait while the ends and the transactional groups are
+ * read, so a transaction is committed in all its partitions and groups, or open in all and aborted
+ * by a restore.
  */
 record ClusterCut(CutSource source, long id, Duration holdMax) {
 
     /**
      * Cuts a point.
      *
+     * @return empty if it has discovered a further topic with offsets, and must be repeated
      * @throws RejectedException a leader or coordinator is unavailable, has changed or is too slow
      */
-    PendingPoint take(Clock clock, CutTolerance tolerance) throws InterruptedException {
+    Optional<PendingPoint> take(Clock clock, CutTolerance tolerance, ConnectOffsets offsets)
+            throws InterruptedException {
         long begunNanos = clock.nanoTime();
         MetadataImage before = source.image();
         // This also shows that all leaders respond, before any commit waits for them.
@@ -61,7 +63,7 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
 
         source.coordinate(new CutStep(Phase.WATCH, id, holdMax));
         Map<String, Group> groups = new TreeMap<>();
-        Map<TopicIdPartition, Long> ends = new HashMap<>();
+        Map<TopicIdPartition, Long> ends;
         Map<TopicIdPartition, Long> earlierEnds;
         MetadataImage image;
         try {
@@ -69,30 +71,30 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
             Set<String> changed = source.coordinate(new CutStep(Phase.HOLD, id, holdMax));
             source.consumerGroups(changed).forEach(group -> groups.put(group.id(), group));
             image = source.image();
-            earlierEnds = logEnds(image, offline, ClusterCut::isCompacted);
-            ends.putAll(logEnds(image, offline, ClusterCut::mayHavePositions));
-            ends.putAll(
-                    logEnds(
-                            image,
-                            offline,
-                            topic -> isCompacted(topic) && !mayHavePositions(topic)));
-            ends.putAll(logEnds(image, offline, topic -> !isCompacted(topic)));
+            earlierEnds = logEnds(without(offline, compacted(image)));
+            ends = new HashMap<>(offsets.snapshot(earlierEnds, this::logEnds));
+            requireNoNewPartitions(image);
+            for (List<TopicIdPartition> step : readingOrder(image)) {
+                ends.putAll(logEnds(without(ends.keySet(), without(offline, step))));
+            }
         } catch (RejectedException failure) {
             releaseAfter(failure);
             throw failure;
         }
         long takenAtMillis = clock.epochMillis();
         source.coordinate(new CutStep(Phase.RELEASE, id, holdMax));
-        ends.putAll(new ConnectOffsets(source).select(earlierEnds, ends));
+        if (offsets.discovers(earlierEnds, ends)) {
+            return Optional.empty();
+        }
 
         ClusterBackup cut = MetadataBackup.of(image, takenAtMillis);
-        return new PendingPoint(
+        return Optional.of(new PendingPoint(
                 image,
                 cut.withGroups(List.copyOf(groups.values()))
                         .withSchemas(source.schemas())
                         .withTiers(cut.tiers().withLogEnds(ends)),
                 starts,
-                begunNanos);
+                begunNanos));
     }
 
     private void releaseAfter(RejectedException failure) throws InterruptedException {
@@ -103,25 +105,46 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         }
     }
 
-    private Map<TopicIdPartition, Long> logEnds(
-            MetadataImage image, Set<TopicIdPartition> offline, Predicate<TopicImage> filter)
+    /** A connector's offsets can already cover its writes to a partition that the cut lacks. */
+    private void requireNoNewPartitions(MetadataImage image) {
+        Set<TopicIdPartition> cut = new HashSet<>(uploading(image, topic -> true));
+        if (!cut.containsAll(uploading(source.image(), topic -> true))) {
+            throw new RejectedException(
+                    ErrorCode.FAILED_PRECONDITION,
+                    "a topic or partition was created during the cut");
+        }
+    }
+
+    private Map<TopicIdPartition, Long> logEnds(List<TopicIdPartition> partitions)
             throws InterruptedException {
-        List<TopicIdPartition> partitions = without(offline, uploading(image, filter));
         return requireAll(partitions, source.logEnds(partitions));
     }
 
     private static List<TopicIdPartition> without(
-            Set<TopicIdPartition> offline, List<TopicIdPartition> partitions) {
-        return partitions.stream().filter(id -> !offline.contains(id)).toList();
+            Set<TopicIdPartition> excluded, List<TopicIdPartition> partitions) {
+        return partitions.stream().filter(id -> !excluded.contains(id)).toList();
+    }
+
+    /** Each step includes the previous one. */
+    private static List<List<TopicIdPartition>> readingOrder(MetadataImage image) {
+        return List.of(
+                uploading(image, topic -> isCompacted(topic, image) && mayHavePositions(topic)),
+                compacted(image),
+                uploading(image, topic -> true));
     }
 
     /** A hint for applications other than Connect, which have no common format of keys. */
     private static boolean mayHavePositions(TopicImage topic) {
-        return isCompacted(topic) && topic.name().toLowerCase(Locale.ROOT).contains("offset");
+        return topic.name().toLowerCase(Locale.ROOT).contains("offset");
     }
 
-    private static boolean isCompacted(TopicImage topic) {
-        return TopicConfig.CLEANUP_POLICY.includes(topic.configs(), "compact");
+    private static List<TopicIdPartition> compacted(MetadataImage image) {
+        return uploading(image, topic -> isCompacted(topic, image));
+    }
+
+    /** Also by a default of the brokers. */
+    private static boolean isCompacted(TopicImage topic, MetadataImage image) {
+        return BackupSettings.mayOvertakeCuts(topic.id(), image);
     }
 
     private static List<TopicIdPartition> uploading(

@@ -16,6 +16,14 @@ import java.util.Set;
  */
 public interface CutSource {
 
+    /**
+     * The key of a record.
+     *
+     * @param text one character for each byte; empty if there is no key
+     * @param isReadable false if the record is too large to fetch
+     */
+    record RecordKey(String text, boolean isReadable) {}
+
     /** The newest. */
     MetadataImage image();
 
@@ -37,12 +45,11 @@ public interface CutSource {
             throws InterruptedException;
 
     /**
-     * The key of the first record from an offset on, committed by its transaction or not. It has no
-     * bytes if the record has no key or is too large to read.
+     * The key of the first record from an offset on, committed by its transaction or not.
      *
      * @return empty if there is no record before {@code endOffset}
      */
-    Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset)
+    Optional<RecordKey> firstKey(TopicIdPartition partition, long offset, long endOffset)
             throws InterruptedException;
 
     /** The schema registry's current records. */

@@ -49,6 +49,7 @@ public final class PointWriter {
     private final RandomSource random;
     private final PointReview review;
     private final CutTolerance tolerance = new CutTolerance();
+    private final ConnectOffsets offsets;
 
     private @Nullable PendingPoint pending;
     private long cutDueNanos;
@@ -90,6 +91,7 @@ public final class PointWriter {
         this.clock = clock;
         this.random = random;
         this.review = new PointReview(points.store());
+        this.offsets = new ConnectOffsets(source);
         this.cutDueNanos = clock.nanoTime();
         this.checkDueNanos = cutDueNanos;
         this.expiryDueNanos = cutDueNanos;
@@ -155,9 +157,17 @@ public final class PointWriter {
             cutDueNanos =
                     clock.nanoTime()
                             + (allowed.equals(HOLD_MAX) ? schedule.interval().toNanos() : 0);
-            pending = new ClusterCut(source, random.nextLong(), allowed).take(clock, tolerance);
+            pending =
+                    new ClusterCut(source, random.nextLong(), allowed)
+                            .take(clock, tolerance, offsets)
+                            .orElse(null);
             hold = Collections.max(List.of(allowed.dividedBy(2), HOLD_MIN));
             cutDueNanos = clock.nanoTime() + schedule.interval().toNanos();
+            if (pending == null) {
+                // This cut was fast enough, and each topic is discovered only once.
+                hold = allowed;
+                cutDueNanos = clock.nanoTime();
+            }
         }
         return false;
     }

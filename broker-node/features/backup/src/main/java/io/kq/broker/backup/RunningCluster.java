@@ -47,7 +47,7 @@ public record RunningCluster(
     }
 
     /** The key of a batch's first record, which a marker lacks, and the offset after the batch. */
-    public record FirstKey(Optional<byte[]> key, long nextOffset) {}
+    public record FirstKey(Optional<RecordKey> key, long nextOffset) {}
 
     @Override
     public MetadataImage image() {
@@ -113,7 +113,7 @@ public record RunningCluster(
     }
 
     @Override
-    public Optional<byte[]> firstKey(TopicIdPartition id, long offset, long endOffset)
+    public Optional<RecordKey> firstKey(TopicIdPartition id, long offset, long endOffset)
             throws InterruptedException {
         TopicImage topic = image().topic(id.topicId()).orElseThrow(RunningCluster::unreadable);
         TopicPartition name = new TopicPartition(topic.name(), id.partition());

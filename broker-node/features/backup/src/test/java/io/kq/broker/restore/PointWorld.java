@@ -28,7 +28,6 @@ import io.kq.runtime.ManualEventLoop;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +78,10 @@ final class PointWorld implements CutSource {
     private final RandomSource random;
     private final Bug bug;
     private final boolean ordersAreCompacted;
+
+    /** As if the connector copied another cluster's offsets topic. */
+    private final boolean ordersHaveOffsetKeys;
+
     private final ManualEventLoop loop = new ManualEventLoop(clock);
     private final List<Stage> stages =
             List.of(
@@ -163,6 +166,7 @@ final class PointWorld implements CutSource {
         this.random = random;
         this.bug = bug;
         this.ordersAreCompacted = random.nextInt(2) == 0;
+        this.ordersHaveOffsetKeys = random.nextInt(2) == 0;
     }
 
     /** A few random events. */
@@ -301,12 +305,15 @@ final class PointWorld implements CutSource {
     }
 
     @Override
-    public Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset) {
+    public Optional<RecordKey> firstKey(TopicIdPartition partition, long offset, long endOffset) {
         run();
         boolean isOffset =
-                partition.equals(sourceOffsets.id()) && bug != Bug.CONNECTOR_OFFSETS_UNRECOGNIZED;
+                partition.equals(orders.id())
+                        ? ordersHaveOffsetKeys
+                        : partition.equals(sourceOffsets.id())
+                                && bug != Bug.CONNECTOR_OFFSETS_UNRECOGNIZED;
         String key = isOffset ? "[\"shop\",{\"table\":\"orders\"}]" : "[\"shop\",7]";
-        return Optional.of(key.getBytes(StandardCharsets.UTF_8));
+        return Optional.of(new RecordKey(key, true));
     }
 
     @Override

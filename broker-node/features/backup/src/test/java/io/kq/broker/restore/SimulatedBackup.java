@@ -160,8 +160,8 @@ final class SimulatedBackup implements CutSource {
     }
 
     @Override
-    public Optional<byte[]> firstKey(TopicIdPartition partition, long offset, long endOffset) {
-        return Optional.of(new byte[0]);
+    public Optional<RecordKey> firstKey(TopicIdPartition partition, long offset, long endOffset) {
+        return Optional.of(new RecordKey("", true));
     }
 
     @Override

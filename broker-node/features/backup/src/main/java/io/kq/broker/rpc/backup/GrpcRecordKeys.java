@@ -1,5 +1,8 @@
 package io.kq.broker.rpc.backup;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.kq.broker.backup.CutSource.RecordKey;
 import io.kq.broker.backup.RunningCluster;
 import io.kq.broker.backup.RunningCluster.FirstKey;
 import io.kq.broker.rpc.NodeChannels;
@@ -63,12 +66,12 @@ public record GrpcRecordKeys(int nodeId, NodeChannels channels)
             if (rejection.code() != ErrorCode.MESSAGE_TOO_LARGE) {
                 throw rejection;
             }
-            return new FirstKey(Optional.of(new byte[0]), offset + 1);
+            return new FirstKey(Optional.of(new RecordKey("", false)), offset + 1);
         }
         return new FirstKey(
                 data.getPlain().getRecordsList().stream()
                         .findFirst()
-                        .map(first -> first.getKey().toByteArray()),
+                        .map(first -> new RecordKey(first.getKey().toString(ISO_8859_1), true)),
                 data.getNextOffset());
     }
 }
