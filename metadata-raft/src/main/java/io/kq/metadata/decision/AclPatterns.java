@@ -1,6 +1,7 @@
 package io.kq.metadata.decision;
 
 import io.kq.protocol.acl.AclBinding;
+import io.kq.protocol.acl.AclOperation;
 import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
@@ -31,6 +32,17 @@ public final class AclPatterns {
                 && isWildcard(acl)
                 && (acl.type() == ResourceType.GROUP
                         || acl.type() == ResourceType.TRANSACTIONAL_ID);
+    }
+
+    /** Whether the ACL gives an application a group, transactional id or subject. A wildcard reserves no name, nor does the right to describe a group or to read a schema. */
+    public static boolean assignsName(AclBinding grant) {
+        AclOperation use =
+                grant.type() == ResourceType.GROUP ? AclOperation.READ : AclOperation.WRITE;
+        return grant.permission() == AclPermission.ALLOW
+                && grant.type() != ResourceType.TOPIC
+                && grant.type() != ResourceType.CLUSTER
+                && !isWildcard(grant)
+                && (grant.operation() == use || grant.operation() == AclOperation.ALL);
     }
 
     /** Returns the prefix that every name matched by the ACL has. It is empty for a wildcard. */

@@ -73,7 +73,7 @@ record OwnApplications(
         for (AclBinding acl : image.acls().bindings()) {
             topicOf(acl.principal(), users)
                     .or(() -> Optional.ofNullable(sets.get(acl.principal())))
-                    .filter(topic -> assignsName(acl) && isLocal.test(acl))
+                    .filter(topic -> AclPatterns.assignsName(acl) && isLocal.test(acl))
                     .ifPresent(topic -> names.put(acl, topic));
         }
         return new OwnApplications(topics, users, names);
@@ -135,17 +135,6 @@ record OwnApplications(
                         && grant.operation() != AclOperation.IDEMPOTENT_WRITE
                 ? topics.stream().findFirst()
                 : Optional.empty();
-    }
-
-    /** A wildcard reserves no name, nor does the right to describe a group or to read a schema. */
-    private static boolean assignsName(AclBinding grant) {
-        AclOperation use =
-                grant.type() == ResourceType.GROUP ? AclOperation.READ : AclOperation.WRITE;
-        return grant.permission() == AclPermission.ALLOW
-                && grant.type() != ResourceType.TOPIC
-                && grant.type() != ResourceType.CLUSTER
-                && !AclPatterns.isWildcard(grant)
-                && (grant.operation() == use || grant.operation() == AclOperation.ALL);
     }
 
     private static Optional<String> topicOf(Principal who, Map<Principal, String> users) {

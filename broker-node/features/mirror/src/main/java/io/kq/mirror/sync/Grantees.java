@@ -53,6 +53,10 @@ public final class Grantees {
                 || topicsByPrincipal.containsKey(Principal.ANYBODY);
     }
 
+    SortedSet<Principal> principals() {
+        return new TreeSet<>(topicsByPrincipal.keySet());
+    }
+
     /** The topics that the principal may use. */
     SortedSet<String> topicsOf(Principal who) {
         SortedSet<String> topics = new TreeSet<>(directly(who));

@@ -207,12 +207,19 @@ public final class MirrorScope {
                             grant ->
                                     !grant.principal().equals(acl.principal())
                                             && !target.has(MirrorNotes.acl(grant)))
+                            .or(() -> conflictOfSharedName(acl))
                     : Optional.empty();
         }
         if (acl.principal().equals(Principal.ANYBODY)) {
             return Optional.of(withApplications("every user"));
         }
-        return conflict(acl.principal()).or(() -> conflictOfOwnGrant(acl, grant -> true));
+        boolean followsSource =
+                acl.permission() == AclPermission.ALLOW
+                        && rules.bindings().contains(acl)
+                        && target.has(MirrorNotes.acl(acl));
+        return conflict(acl.principal())
+                .or(() -> conflictOfOwnGrant(acl, grant -> !followsSource))
+                .or(() -> conflictOfSharedName(acl));
     }
 
     private static boolean isGrantOnGroups(AclBinding acl) {
@@ -228,6 +235,24 @@ public final class MirrorScope {
                 .filter(grant -> !AclPatterns.isWildcard(grant) && AclPatterns.overlap(acl, grant))
                 .filter(counts)
                 .flatMap(grant -> conflict(grant.principal()).stream())
+                .findFirst();
+    }
+
+    /** Of a new grant, with a name that a user of own topics has through a group or as anybody. */
+    private Optional<Conflict> conflictOfSharedName(AclBinding acl) {
+        if (acl.permission() != AclPermission.ALLOW || rules.bindings().contains(acl)) {
+            return Optional.empty();
+        }
+        return rules.bindings().stream()
+                .filter(grant -> AclPatterns.assignsName(grant) && AclPatterns.overlap(acl, grant))
+                .filter(grant -> !grant.principal().equals(acl.principal()))
+                .filter(grant -> !target.has(MirrorNotes.acl(grant)))
+                .flatMap(
+                        grant ->
+                                grant.principal().equals(Principal.ANYBODY)
+                                        ? ownGrantees.principals().stream()
+                                        : withMembers(Stream.of(grant)).stream())
+                .flatMap(who -> conflict(who).stream())
                 .findFirst();
     }
 

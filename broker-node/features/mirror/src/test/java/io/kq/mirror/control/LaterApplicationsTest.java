@@ -216,6 +216,44 @@ class LaterApplicationsTest {
         assertThat(allows("shop", "GROUP:app-shop")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Group:staff, READ GROUP",
+        "Group:staff, WRITE TRANSACTIONAL_ID",
+        "User:*, READ GROUP",
+        "User:*, WRITE TRANSACTIONAL_ID"
+    })
+    void noPrefixIsCopiedOverANameThatAnOwnUserHasThroughAnotherPrincipal(
+            String principal, String right) {
+        createPayroll();
+        add(local, "member hr");
+        local.grant(HR_TOPIC, "acl ALLOW " + principal + " " + right + ":app-hr");
+        local.grant("acl ALLOW " + principal + " DESCRIBE GROUP:web-hr");
+        mirrorWith();
+        String prefix = "acl ALLOW User:shop " + right + ":app-*";
+        String harmless = "acl ALLOW User:shop READ GROUP:web-*";
+
+        add(source, prefix, harmless);
+        mirror.sync();
+
+        assertThat(local.read()).doesNotContainKey(prefix).containsKey(harmless);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"READ, GROUP", "WRITE, TRANSACTIONAL_ID"})
+    void aRevokedPrefixWithoutAMirroredGroupIsDeletedToo(String operation, String type) {
+        String prefix = "acl ALLOW User:shop " + operation + " " + type + ":web-*";
+        createPayroll();
+        mirrorWith(prefix);
+        local.grant(HR_TOPIC, "acl ALLOW User:hr DESCRIBE " + type + ":web-hr");
+        assertThat(local.read()).containsKey(prefix);
+
+        source.write(prefix, ABSENT);
+        accept();
+
+        assertThat(local.read()).doesNotContainKey(prefix);
+    }
+
     @Test
     void removingAMemberIsNeverRefused() {
         east.createTopic("returns", Map.of());
