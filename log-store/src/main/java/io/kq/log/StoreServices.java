@@ -59,7 +59,8 @@ record StoreServices(
         DiskTuning tuning = parts.config().tuning();
         // With no room nothing is allocated, but blocks that a crash left behind are still freed.
         LongPredicate preallocationRoom = tuning.preallocate() ? space::hasRoom : bytes -> false;
-        DirectReads coldReads = tuning.directReads() ? new DirectReads() : DirectReads.disabled();
+        DirectReads coldReads =
+                tuning.directReads() ? new DirectReads(parts.clock()) : DirectReads.disabled();
         return new StoreServices(
                 parts.config(),
                 parts.clock(),

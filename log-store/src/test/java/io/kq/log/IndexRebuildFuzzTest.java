@@ -65,7 +65,7 @@ class IndexRebuildFuzzTest {
                             0,
                             new RecentBytes(new TailMemory(0)));
             LogReader reader =
-                    new LogReader(contents, () -> {}, new SliceMemory(0, new DirectReads()));
+                    new LogReader(contents, () -> {}, new SliceMemory(0, DirectReads.disabled()));
             PartitionIndex index = new PartitionIndex(STORE, id, TestStore.PARTITION, end, reader);
             index.drain();
             index.epochs();

@@ -1,5 +1,6 @@
 package io.kq.log.io;
 
+import io.kq.runtime.Clock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -12,8 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads data that is not in the page cache with direct I/O where that is supported and worthwhile.
  * Filling the page cache costs more CPU than the rest of a read, and evicts data that other readers
- * need. Data that is read a second time is worth caching, so it goes through the page cache (ADR
- * 19). Thread-safe; reads block.
+ * need. Data that is soon read a second time is worth caching, so it goes through the page cache
+ * (ADR 19). Thread-safe; reads block.
  */
 public final class DirectReads {
 
@@ -28,6 +29,7 @@ public final class DirectReads {
 
     private static final Logger LOG = LoggerFactory.getLogger(DirectReads.class);
 
+    private final Clock clock;
     private final Cache cache;
     private volatile boolean unavailable = !PageCache.isKnown();
     private volatile int blockBytes;
@@ -41,19 +43,25 @@ public final class DirectReads {
         boolean has(FileChannel file, long position, int sizeBytes) throws IOException;
     }
 
-    public DirectReads() {
-        this(PageCache::has);
+    public DirectReads(Clock clock) {
+        this(clock, PageCache::has);
     }
 
-    DirectReads(Cache cache) {
+    DirectReads(Clock clock, Cache cache) {
+        this.clock = clock;
         this.cache = cache;
     }
 
     /** Returns an instance that always reads through the page cache. */
     public static DirectReads disabled() {
-        DirectReads reads = new DirectReads();
+        DirectReads reads = new DirectReads(Clock.system());
         reads.unavailable = true;
         return reads;
+    }
+
+    /** Whether a read at this position goes through the page cache, and leaves its bytes there. */
+    public boolean isReadThroughCache(SegmentFile file, long position) {
+        return file.isCached(position) || file.isReadAgain(position, clock.nanoTime());
     }
 
     /**
@@ -68,12 +76,9 @@ public final class DirectReads {
             throws IOException {
         ByteBuffer target = memory.room(position, sizeBytes);
         boolean eligible =
-                !unavailable
-                        && sizeBytes >= BYTES_MIN
-                        && !file.isReadAgain(position)
-                        && !file.isCached(position);
+                !unavailable && sizeBytes >= BYTES_MIN && !isReadThroughCache(file, position);
         if (eligible && readBlocks(file, open, memory, position, sizeBytes)) {
-            file.wasReadDirectly(position + sizeBytes);
+            file.wasReadDirectly(position + sizeBytes, clock.nanoTime());
             return target;
         }
         open.read(target, position);

@@ -5,6 +5,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A pinned file stays open and readable even if it is deleted. Thread-safe.
  */
 public final class SegmentFile {
+
+    /** Reads that are further apart would only evict other data by filling the page cache. */
+    private static final long READ_AGAIN_NANOS_MAX = Duration.ofMinutes(1).toNanos();
 
     private final OpenFiles pool;
 
@@ -35,8 +39,16 @@ public final class SegmentFile {
     /** If set, new pins fail and the last unpin closes the file. Guarded by this. */
     private boolean discarded;
 
-    /** The highest position read with direct I/O. A lost update only costs one more direct read. */
-    private volatile long directReadsEnd;
+    /** How far recent direct reads have come. A lost update only costs one more direct read. */
+    private volatile DirectReadMark directReads = new DirectReadMark(0, 0);
+
+    private record DirectReadMark(long endPosition, long lastReadNanos) {
+
+        /** The highest position read, or 0 once the mark has expired. */
+        long endPositionAt(long nowNanos) {
+            return nowNanos - lastReadNanos < READ_AGAIN_NANOS_MAX ? endPosition : 0;
+        }
+    }
 
     /**
      * The range that is assumed to be in the page cache. A wrong guess only costs a buffered read.
@@ -104,21 +116,17 @@ public final class SegmentFile {
         }
     }
 
-    void wasReadDirectly(long endPosition) {
-        directReadsEnd = Math.max(directReadsEnd, endPosition);
+    void wasReadDirectly(long endPosition, long nowNanos) {
+        long highest = Math.max(directReads.endPositionAt(nowNanos), endPosition);
+        directReads = new DirectReadMark(highest, nowNanos);
     }
 
     /**
-     * Whether an earlier direct read, which caches nothing, has already passed this position, so
-     * that the data is probably being read for the second time.
+     * Whether recent direct reads, which cache nothing, have already passed this position, so that
+     * the data is probably being read for the second time.
      */
-    boolean isReadAgain(long position) {
-        return position < directReadsEnd;
-    }
-
-    /** Whether a read at this position goes through the page cache, and leaves its bytes there. */
-    public boolean isReadThroughCache(long position) {
-        return isReadAgain(position) || isCached(position);
+    boolean isReadAgain(long position, long nowNanos) {
+        return position < directReads.endPositionAt(nowNanos);
     }
 
     void wasCached(long position, long endPosition) {

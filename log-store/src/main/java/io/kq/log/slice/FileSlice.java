@@ -160,7 +160,7 @@ public final class FileSlice implements LogSlice {
 
     private void checkInFile() throws IOException {
         AlignedBuffer scratch =
-                file.isReadThroughCache(range.position()) ? memory.take(CHECK_BYTES) : null;
+                memory.isReadThroughCache(file, range.position()) ? memory.take(CHECK_BYTES) : null;
         if (scratch == null) {
             readAndCheck(true);
             return;

@@ -65,6 +65,10 @@ public final class SliceMemory {
         return tail;
     }
 
+    boolean isReadThroughCache(SegmentFile file, long position) {
+        return disk.isReadThroughCache(file, position);
+    }
+
     /**
      * Reads a range that is probably not in the page cache, with direct I/O where {@link
      * DirectReads#read} finds that worthwhile.

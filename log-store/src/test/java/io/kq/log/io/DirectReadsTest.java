@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.kq.runtime.ManualClock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,8 +22,10 @@ class DirectReadsTest {
 
     @TempDir private Path directory;
 
+    private final ManualClock clock = new ManualClock();
     private final DirectReads reads =
             new DirectReads(
+                    clock,
                     (file, position, size) -> {
                         assertThat(PageCache.has(file, position, size)).as("just written").isTrue();
                         return false;
@@ -150,11 +154,31 @@ class DirectReadsTest {
         assertThat(directReadsOf(2 * MIB, MIB)).isEqualTo(1);
     }
 
+    @Test
+    void readAfterAMinuteWithoutDirectReadsIsAFirstReadToTheEnd() throws IOException {
+        for (int pass = 0; pass < 2; pass++) {
+            for (int position = 0; position < 3 * MIB; position += MIB) {
+                assertThat(directReadsOf(position, MIB)).isEqualTo(1);
+            }
+            assertThat(directReadsOf(0, MIB)).as("the next reader").isZero();
+            clock.advance(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void readerBehindASlowDirectReaderUsesThePageCache() throws IOException {
+        for (int position = 0; position < 3 * MIB; position += MIB) {
+            assertThat(directReadsOf(position, MIB)).isEqualTo(1);
+            clock.advance(Duration.ofSeconds(59));
+        }
+        assertThat(directReadsOf(0, MIB)).isZero();
+    }
+
     /** Whoever goes on from what was in the cache asks the kernel once for several pieces. */
     @Test
     void rangeBetweenCachedProbesIsAssumedCached() throws IOException {
         open.write(new ByteBuffer[] {ByteBuffer.allocate(1)}, 10 * MIB);
-        DirectReads asking = new DirectReads((direct, position, size) -> true);
+        DirectReads asking = new DirectReads(clock, (direct, position, size) -> true);
         int before = disk.directReads;
         for (int position = 0; position < 3 * MIB; position += MIB) {
             assertThat(asking.read(file, open, memory, position, MIB))
@@ -166,14 +190,14 @@ class DirectReadsTest {
     /** The kernel had read it ahead of somebody who wanted a few bytes. */
     @Test
     void oneCachedRangeImpliesNothingAboutTheNext() throws IOException {
-        DirectReads first = new DirectReads((direct, position, size) -> position == 0);
+        DirectReads first = new DirectReads(clock, (direct, position, size) -> position == 0);
         int before = disk.directReads;
         for (int position = 0; position < 3 * MIB; position += MIB) {
             assertThat(first.read(file, open, memory, position, MIB))
                     .isEqualTo(ByteBuffer.wrap(content, position, MIB));
         }
         assertThat(disk.directReads - before).isEqualTo(3);
-        assertThat(file.isReadAgain(2 * MIB)).as("was read directly").isTrue();
+        assertThat(file.isReadAgain(2 * MIB, clock.nanoTime())).as("was read directly").isTrue();
     }
 
     @Test
@@ -190,6 +214,7 @@ class DirectReadsTest {
     void concurrentTruncationDoesNotDisableDirectReads() throws IOException {
         DirectReads racing =
                 new DirectReads(
+                        clock,
                         (direct, position, size) -> {
                             if (position == 0) {
                                 return false;
@@ -209,7 +234,7 @@ class DirectReadsTest {
     @Test
     void readDoesNotExtendATruncatedFile() throws IOException {
         open.truncate(MIB);
-        for (DirectReads each : new DirectReads[] {reads, new DirectReads()}) {
+        for (DirectReads each : new DirectReads[] {reads, new DirectReads(clock)}) {
             assertThat(each.read(file, open, memory, MIB / 2, MIB).remaining()).isEqualTo(MIB / 2);
             assertThat(open.sizeBytes()).isEqualTo(MIB);
         }

@@ -11,6 +11,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.record.CompressionCodec;
 import io.kq.protocol.record.RecordBatchBuilder;
+import io.kq.runtime.ManualClock;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -78,7 +79,8 @@ class VerifyInFileTest {
                     asked.set(true);
                     return true;
                 };
-        memory = new SliceMemory(AlignedBuffer.BYTES_MAX, new DirectReads(hasEverything));
+        DirectReads reads = new DirectReads(new ManualClock(), hasEverything);
+        memory = new SliceMemory(AlignedBuffer.BYTES_MAX, reads);
         try (FileSlice slice = slice("segment", false)) {
             Files.write(directory.resolve("segment"), new byte[9 << 20], StandardOpenOption.APPEND);
             slice.verifyInFile();

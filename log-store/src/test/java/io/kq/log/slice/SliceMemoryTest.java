@@ -16,7 +16,8 @@ class SliceMemoryTest {
     /** More than are made together, and no multiple of that. */
     private static final int COUNT = AlignedBuffer.TOGETHER_MAX + 2;
 
-    private final SliceMemory memory = new SliceMemory((long) COUNT * BYTES_MAX, new DirectReads());
+    private final SliceMemory memory =
+            new SliceMemory((long) COUNT * BYTES_MAX, DirectReads.disabled());
 
     @Test
     void poolAllocatesUpToItsLimitAndThenReusesBuffers() {
