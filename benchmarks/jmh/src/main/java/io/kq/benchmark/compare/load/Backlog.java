@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** A topic that is filled once per cluster, and then read by the rounds of several workloads. */
+/** Records to read. {@link #prepare} writes them once per cluster, for all rounds and workloads. */
 public final class Backlog {
 
     /** More than kq serves without verifying it. */
@@ -59,10 +59,7 @@ public final class Backlog {
         Filled known = filled.get(round.cluster());
         String topic;
         if (known == null || !round.topics().exists(known.topic())) {
-            topic = fill(round, payloads, batching, partitions, recordCount(round));
-            if (cold) {
-                fill(round, Payloads.random(1 << 10), Batching.LARGE, 3, NEWER_MEBIBYTES << 10);
-            }
+            topic = fillNew(round);
         } else {
             topic = known.topic();
             if (System.nanoTime() - known.usedNanos() > IDLE_MAX.toNanos()) {
@@ -72,6 +69,15 @@ public final class Backlog {
             }
         }
         filled.put(round.cluster(), new Filled(topic, System.nanoTime()));
+        return topic;
+    }
+
+    /** Fills a topic that no other round reads, and returns its name. */
+    String fillNew(Round round) throws InterruptedException {
+        String topic = fill(round, payloads, batching, partitions, recordCount(round));
+        if (cold) {
+            fill(round, Payloads.random(1 << 10), Batching.LARGE, 3, NEWER_MEBIBYTES << 10);
+        }
         return topic;
     }
 

@@ -3,13 +3,15 @@ package io.kq.benchmark.compare.load;
 import io.kq.benchmark.compare.client.Client;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 
-/** One consumer reads a whole backlog that is not in the page cache, once. */
+/**
+ * One consumer reads a whole backlog that is not in the page cache, once. Each round writes its
+ * own, because kq treats a second read differently from the first.
+ */
 public record UncachedReadLoad(Backlog records) implements Load {
     @Override
     public Map<String, Double> run(Round round) throws IOException, InterruptedException {
-        String topic = records.prepare(round);
+        String topic = records.fillNew(round);
         round.cluster().evictSegments();
         try (Client.Reader reader = round.client(false).reader(topic)) {
             Usage start = Usage.now(round.cluster(), 0);
@@ -19,10 +21,5 @@ public record UncachedReadLoad(Backlog records) implements Load {
                     .since(start)
                     .consumed(records.recordBytes());
         }
-    }
-
-    @Override
-    public Optional<Backlog> backlog() {
-        return Optional.of(records);
     }
 }
