@@ -34,7 +34,10 @@ public final class AclPatterns {
                         || acl.type() == ResourceType.TRANSACTIONAL_ID);
     }
 
-    /** Whether the ACL gives an application a group, transactional id or subject. A wildcard reserves no name, nor does the right to describe a group or to read a schema. */
+    /**
+     * Whether the ACL gives an application a group, transactional id or subject. A wildcard
+     * reserves no name, nor does the right to describe a group or to read a schema.
+     */
     public static boolean assignsName(AclBinding grant) {
         AclOperation use =
                 grant.type() == ResourceType.GROUP ? AclOperation.READ : AclOperation.WRITE;

@@ -88,13 +88,14 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         }
 
         ClusterBackup cut = MetadataBackup.of(image, takenAtMillis);
-        return Optional.of(new PendingPoint(
-                image,
-                cut.withGroups(List.copyOf(groups.values()))
-                        .withSchemas(source.schemas())
-                        .withTiers(cut.tiers().withLogEnds(ends)),
-                starts,
-                begunNanos));
+        return Optional.of(
+                new PendingPoint(
+                        image,
+                        cut.withGroups(List.copyOf(groups.values()))
+                                .withSchemas(source.schemas())
+                                .withTiers(cut.tiers().withLogEnds(ends)),
+                        starts,
+                        begunNanos));
     }
 
     private void releaseAfter(RejectedException failure) throws InterruptedException {
