@@ -30,6 +30,9 @@ final class ConnectOffsets {
     /** Connect writes offsets in short bursts, and its transactions pause while commits wait. */
     private static final int READINGS_MAX = 100;
 
+    /** Few, because commits wait for them in every cut if a topic never pauses. */
+    private static final int READINGS_BEFORE_TOPIC_MAY_GROW = 10;
+
     /** What {@code JsonConverter} wraps a key in with {@code schemas.enable=true}. */
     private static final String ENVELOPE = "{\"schema\":null,\"payload\":";
 
@@ -54,8 +57,13 @@ final class ConnectOffsets {
      * if the next one is equal, or if the readings before and after it differ from it in the same
      * single partition: all others had their ends while that one was read.
      *
+     * <p>If none is found soon, the partitions of a single topic may differ, so that a busy topic
+     * does not stop the backup. That leaves them without an order among themselves. But what a
+     * connector writes to its own offsets topic is a position too, and an older one only repeats
+     * work.
+     *
      * @param compactedEnds a reading of all compacted topics
-     * @throws RejectedException several of the partitions grow all the time
+     * @throws RejectedException several of the topics grow all the time
      */
     Map<TopicIdPartition, Long> snapshot(Map<TopicIdPartition, Long> compactedEnds, Ends ends)
             throws InterruptedException {
@@ -67,7 +75,12 @@ final class ConnectOffsets {
         for (int count = 0; count < READINGS_MAX; count++) {
             Map<TopicIdPartition, Long> next = ends.of(partitions);
             Set<TopicIdPartition> grown = changed(reading, next);
-            if (grown.isEmpty() || (grown.size() == 1 && grown.equals(grownBefore))) {
+            boolean isOnePartition = grown.size() == 1 && grown.equals(grownBefore);
+            boolean isOneTopic =
+                    count >= READINGS_BEFORE_TOPIC_MAY_GROW
+                            && topicsOf(grown).size() == 1
+                            && topicsOf(grown).equals(topicsOf(grownBefore));
+            if (grown.isEmpty() || isOnePartition || isOneTopic) {
                 return reading;
             }
             reading = next;

@@ -128,9 +128,34 @@ class ClusterCutTest {
     }
 
     @Test
-    void offsetsThatNeverPauseFailTheCutUntilTheKeysChange() throws Exception {
+    void oneTopicWithTheKeysOfOffsetsMayGrowAllTheTime() throws Exception {
         TopicIdPartition busy = cluster.create("busy", COMPACTED, OFFSET_KEY);
-        cluster.beforeRead = read -> cluster.append(busy, sibling(busy));
+        TopicIdPartition quiet = cluster.create("quiet", COMPACTED, OFFSET_KEY);
+        // Each is the other's output, and the quiet one pauses later in each round.
+        for (int round = 0; round < 100; round++) {
+            int pause = cluster.readCount + round;
+            Map<Long, Long> busyByQuiet = new HashMap<>();
+            cluster.beforeRead =
+                    read -> {
+                        cluster.append(busy, sibling(busy));
+                        if (read <= pause) {
+                            cluster.append(quiet);
+                            busyByQuiet.put(cluster.ends.get(quiet), cluster.ends.get(busy));
+                        }
+                    };
+
+            Map<TopicIdPartition, Long> ends = cluster.cut();
+
+            assertThat(ends.get(quiet)).isEqualTo(cluster.ends.get(quiet));
+            assertThat(ends.get(busy)).isGreaterThanOrEqualTo(busyByQuiet.get(ends.get(quiet)));
+        }
+    }
+
+    @Test
+    void twoSuchTopicsThatNeverPauseFailTheCutUntilTheKeysChange() throws Exception {
+        TopicIdPartition busy = cluster.create("busy", COMPACTED, OFFSET_KEY);
+        TopicIdPartition other = cluster.create("other", COMPACTED, OFFSET_KEY);
+        cluster.beforeRead = read -> cluster.append(busy, other);
 
         assertThatThrownBy(cluster::cut).hasMessageContaining("Kafka Connect's offsets");
         assertThat(cluster.lastPhase).isEqualTo(CutStep.Phase.RELEASE);
@@ -265,12 +290,14 @@ class ClusterCutTest {
         }
 
         @Override
-        public Optional<RecordKey> firstKey(TopicIdPartition partition, long offset, long endOffset) {
+        public Optional<RecordKey> firstKey(
+                TopicIdPartition partition, long offset, long endOffset) {
             String key = keys.get(partition.topicId());
             if (key == null) {
                 throw new RejectedException(ErrorCode.NO_LEADER, "no key");
             }
-            return Optional.of(key.equals(TOO_LARGE) ? new RecordKey("", false) : new RecordKey(key, true));
+            return Optional.of(
+                    key.equals(TOO_LARGE) ? new RecordKey("", false) : new RecordKey(key, true));
         }
 
         @Override
