@@ -54,7 +54,7 @@ record AccessEntries(Target target, MirrorScope scope) {
                 MirrorNotes::membership,
                 one -> "The membership of user '" + one.user() + "' in group '" + one.group() + "'",
                 one -> scope.includesMembersOf(Principal.group(one.group())),
-                one -> scope.conflictOfMembers(Principal.group(one.group())),
+                scope::conflict,
                 this::writeMembership,
                 (one, present) -> List.of(new MembershipChanged(one, present.isPresent())));
     }

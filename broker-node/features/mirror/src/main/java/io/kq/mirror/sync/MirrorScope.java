@@ -8,6 +8,7 @@ import io.kq.protocol.acl.AclPermission;
 import io.kq.protocol.acl.AclRules;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
+import io.kq.protocol.acl.UserMembership;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorNotes;
@@ -203,10 +204,10 @@ public final class MirrorScope {
             // is here already must keep following the source, or its revocation would wait.
             return isGrantOnGroups(acl) && !rules.bindings().contains(acl)
                     ? conflictOfOwnGrant(
-                            acl,
-                            grant ->
-                                    !grant.principal().equals(acl.principal())
-                                            && !target.has(MirrorNotes.acl(grant)))
+                                    acl,
+                                    grant ->
+                                            !grant.principal().equals(acl.principal())
+                                                    && !target.has(MirrorNotes.acl(grant)))
                             .or(() -> conflictOfSharedName(acl))
                     : Optional.empty();
         }
@@ -379,11 +380,29 @@ public final class MirrorScope {
     }
 
     /** A member gets the group's denials too. */
-    Optional<Conflict> conflictOfMembers(Principal group) {
-        return rules.bindings().stream()
-                .filter(acl -> acl.principal().equals(group))
-                .flatMap(acl -> conflictWithExisting(acl).stream())
+    Optional<Conflict> conflict(UserMembership member) {
+        Principal group = Principal.group(member.group());
+        List<AclBinding> acls =
+                rules.bindings().stream().filter(acl -> acl.principal().equals(group)).toList();
+        Optional<Conflict> existing =
+                acls.stream().flatMap(acl -> conflictWithExisting(acl).stream()).findFirst();
+        // An unused name must not delay the removal of a member.
+        if (existing.isPresent() || rules.groups().memberships().contains(member)) {
+            return existing;
+        }
+        return acls.stream()
+                .filter(this::assignsLocalName)
+                .filter(grant -> withMembers(Stream.of(grant)).stream().anyMatch(this::isOwn))
+                .map(grant -> withResource(grant.type(), grant.name()))
                 .findFirst();
+    }
+
+    /** Whether only this cluster grants it, and for more than a mirrored group. */
+    private boolean assignsLocalName(AclBinding grant) {
+        return AclPatterns.assignsName(grant)
+                && !target.has(MirrorNotes.acl(grant))
+                && !sourceAcls.contains(grant)
+                && !(AclPatterns.isForOneName(grant) && appliesToCopies(grant));
     }
 
     Optional<Conflict> conflictOfConsumerGroup(String group) {

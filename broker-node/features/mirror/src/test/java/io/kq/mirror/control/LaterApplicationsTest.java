@@ -240,6 +240,37 @@ class LaterApplicationsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"READ GROUP", "WRITE TRANSACTIONAL_ID"})
+    void noMemberIsCopiedIntoAGroupThatGivesAnOwnUserAName(String right) {
+        mirrorWith("acl ALLOW Group:staff READ orders", "member ann");
+        add(source, "member bob");
+        source.write("member ann", ABSENT);
+        createPayroll();
+        add(local, "member hr");
+        local.grant(HR_TOPIC, "acl ALLOW Group:staff " + right + ":app-hr");
+
+        accept();
+
+        assertThat(local.read()).doesNotContainKeys("member ann", "member bob");
+        accept("scope:payroll");
+        assertThat(local.read()).containsKey("member bob");
+    }
+
+    @Test
+    void aMemberIsCopiedBesideAnOwnUserIfTheGroupHasOnlyTheSourcesNames() {
+        mirrorWith("acl ALLOW Group:staff READ orders", "acl ALLOW Group:staff READ GROUP:web");
+        local.grant("acl ALLOW Group:staff READ GROUP:app-shop");
+        createPayroll();
+        add(local, "member hr");
+        local.grant(HR_TOPIC);
+        add(source, "member bob");
+
+        accept();
+
+        assertThat(local.read()).containsKey("member bob");
+    }
+
+    @ParameterizedTest
     @CsvSource({"READ, GROUP", "WRITE, TRANSACTIONAL_ID"})
     void aRevokedPrefixWithoutAMirroredGroupIsDeletedToo(String operation, String type) {
         String prefix = "acl ALLOW User:shop " + operation + " " + type + ":web-*";
