@@ -32,6 +32,9 @@ public final class BatchValidator {
      */
     private static final int SMALL_BYTES = 1 << 20;
 
+    /** The compression ratio assumed for zstd. A Java producer's frame does not state its size. */
+    private static final int ZSTD_RATIO = 8;
+
     /**
      * The largest compression ratio that is accepted outside the rate limit when only an irregular
      * header requires validation. Otherwise a tiny request could make an event loop decompress
@@ -86,7 +89,15 @@ public final class BatchValidator {
 
     /** Validates the batch if that is quick enough for an event loop; otherwise returns empty. */
     public Optional<BatchBytes> validateIfSmall(BatchBytes batch, long nowMillis) {
-        return isSlow(batch) ? Optional.empty() : validateWithin(batch, SMALL_BYTES, nowMillis);
+        return isSlow(batch) || seemsLarge(batch)
+                ? Optional.empty()
+                : validateWithin(batch, SMALL_BYTES, nowMillis);
+    }
+
+    /** Saves decompressing {@link #SMALL_BYTES} only to find out that there is more. */
+    private static boolean seemsLarge(BatchBytes batch) {
+        return batch.header().codecId() == CompressionCodec.ZSTD.id()
+                && batch.sizeBytes() > SMALL_BYTES / ZSTD_RATIO;
     }
 
     /**
@@ -131,13 +142,28 @@ public final class BatchValidator {
 
     /** Validates the batch, which may take a second or more. */
     public BatchBytes validate(BatchBytes batch, long nowMillis) {
-        return validateWithin(batch, SMALL_BYTES, nowMillis)
-                .orElseGet(
-                        () ->
-                                BatchLook.withRecords(
-                                        batch,
-                                        changesCodec(batch.header()),
-                                        records -> validate(batch, records, nowMillis)));
+        if (!seemsLarge(batch)) {
+            return validateWithin(batch, SMALL_BYTES, nowMillis)
+                    .orElseGet(() -> validateLarge(batch, nowMillis));
+        }
+        AppendChecks.checkEnvelope(batch, config);
+        AppendChecks.checkCrc(batch);
+        try {
+            return validateLarge(batch, nowMillis);
+        } catch (RejectedException rejection) {
+            if (rejection.code() != ErrorCode.OVERLOADED) {
+                throw rejection;
+            }
+            // A batch that only seems large needs no reserved memory.
+            return validateWithin(batch, SMALL_BYTES, nowMillis).orElseThrow(() -> rejection);
+        }
+    }
+
+    private BatchBytes validateLarge(BatchBytes batch, long nowMillis) {
+        return BatchLook.withRecords(
+                batch,
+                changesCodec(batch.header()),
+                records -> validate(batch, records, nowMillis));
     }
 
     /**

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.log.SentBatches.Sent;
+import io.kq.log.compaction.BatchLook;
 import io.kq.log.compaction.DecompressionLimiter;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -22,6 +23,7 @@ import io.kq.protocol.record.CompressionCodec;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -348,6 +350,71 @@ class BatchValidatorTest {
         assertThat(new BatchValidator(roomy, new DecompressionLimiter()).validateIfSmall(bomb, NOW))
                 .isEmpty();
         assertThat(rejection(roomy, bomb)).matches(BatchViolation.DECOMPRESSED_SIZE::caused);
+    }
+
+    @Test
+    void aZstdBatchThatSeemsLargeIsLeftToAWorker() {
+        BatchBytes sent = SentBatches.of(CompressionCodec.ZSTD, noise(140 << 10));
+        BatchValidator validator = new BatchValidator(DEFAULTS, new DecompressionLimiter());
+
+        assertThat(validator.validateIfSmall(sent, NOW)).isEmpty();
+        assertThat(stored(DEFAULTS, sent).toContiguous()).isEqualTo(sent.toContiguous());
+        assertThat(
+                        validator.validateIfSmall(
+                                SentBatches.of(CompressionCodec.ZSTD, noise(50 << 10)), NOW))
+                .isPresent();
+    }
+
+    @Test
+    void aZstdBatchThatSeemsLargeHasItsCrcAndSizeChecked() {
+        BatchValidator validator = new BatchValidator(DEFAULTS, new DecompressionLimiter());
+        ByteBuffer sent = SentBatches.of(CompressionCodec.ZSTD, noise(140 << 10)).toContiguous();
+        ByteBuffer damaged = ByteBuffer.allocate(sent.remaining()).put(sent).flip();
+        damaged.putLong(MAX_TIMESTAMP_POSITION, NOW + 1);
+        BatchBytes oversized =
+                SentBatches.of(CompressionCodec.ZSTD, noise(DEFAULTS.messageBytesMax() + 1));
+
+        assertThatThrownBy(() -> validator.validate(BatchBytes.of(damaged), NOW))
+                .hasMessageContaining("CRC");
+        assertThat(
+                        catchThrowableOfType(
+                                        RejectedException.class,
+                                        () -> validator.validate(oversized, NOW))
+                                .code())
+                .isEqualTo(ErrorCode.MESSAGE_TOO_LARGE);
+    }
+
+    @Test
+    void onlyAZstdBatchThatIsLargeNeedsReservedMemory() {
+        BatchBytes small = SentBatches.of(CompressionCodec.ZSTD, noise(140 << 10));
+        BatchBytes large = SentBatches.of(CompressionCodec.ZSTD, noise(300 << 10));
+
+        withoutFreeMemory(
+                () -> {
+                    assertThat(SentBatches.read(stored(DEFAULTS, small))).hasSize(1);
+                    assertThat(rejection(DEFAULTS, large).code()).isEqualTo(ErrorCode.OVERLOADED);
+                });
+    }
+
+    /** A record that compresses to at least this size, and has six times as much before. */
+    private static List<Sent> noise(int bytes) {
+        byte[] noise = new byte[bytes];
+        new SplittableRandom(1).nextBytes(noise);
+        return List.of(new Sent(0, NOW, HexFormat.of().formatHex(noise)));
+    }
+
+    /** Nests reservations until the budget for decompression rejects one. */
+    private static void withoutFreeMemory(Runnable action) {
+        try {
+            BatchLook.withRecords(
+                    SentBatches.of(CompressionCodec.NONE, at(NOW)),
+                    records -> {
+                        withoutFreeMemory(action);
+                        return records;
+                    });
+        } catch (RejectedException exhausted) {
+            action.run();
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.kq.protocol.record;
 
+import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
@@ -51,7 +52,7 @@ final class ZstdCodec {
             }
         }
         try (ZstdInputStreamNoFinalizer zstd =
-                new ZstdInputStreamNoFinalizer(compressed.stream())) {
+                new ZstdInputStreamNoFinalizer(compressed.stream(), RecyclingBufferPool.INSTANCE)) {
             return HeapBytes.drain(zstd, compressed.sizeHint(), plainBytesMax);
         }
     }
