@@ -128,6 +128,7 @@ final class S3Connection implements AutoCloseable {
                 S3Client.builder()
                         .region(region)
                         .credentialsProvider(credentials)
+                        .putAuthScheme(new ChecksumAuthScheme())
                         .httpClientBuilder(http())
                         .forcePathStyle(access.pathStyle())
                         // Google Cloud Storage and Ceph reject the SDK's default checksums and

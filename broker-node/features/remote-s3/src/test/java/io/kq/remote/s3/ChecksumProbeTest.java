@@ -60,6 +60,16 @@ class ChecksumProbeTest {
         assertThat(store.get("a")).isEqualTo(LARGE);
     }
 
+    @Test
+    void signsTheBodyBesideACrcWithoutTls() throws IOException {
+        upload();
+
+        assertThat(upload()).containsExactly(CRC);
+        // head -c 1M /dev/zero | sha256sum
+        assertThat(server.requests.get(0).getFirst("x-amz-content-sha256"))
+                .isEqualTo("30e14955ebf1352266dc2ff8067e68104607e750abb9d3b36582b8af909fcb58");
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"IGNORED", "ECHOED", "UNSUPPORTED", "ALWAYS_WRONG"})
     void keepsMd5AndAsksOnlyOnce(Crc handling) throws IOException {

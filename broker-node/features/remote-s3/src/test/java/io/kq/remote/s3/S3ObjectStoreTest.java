@@ -86,6 +86,21 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     }
 
     @Test
+    void signsTheMd5InPlaceOfTheBodyAlsoInARetry() throws IOException {
+        server.faults.add(exchange -> MockS3.error(exchange, 500, "InternalError"));
+
+        store.put("a", text("abc"));
+
+        assertThat(server.requests).hasSize(2);
+        for (Headers headers : server.requests) {
+            assertThat(headers.getFirst("x-amz-content-sha256")).isEqualTo("UNSIGNED-PAYLOAD");
+            assertThat(headers.getFirst("Authorization"))
+                    .containsPattern("SignedHeaders=[^,]*content-md5");
+        }
+        assertThat(store.get("a")).asString(UTF_8).isEqualTo("abc");
+    }
+
+    @Test
     void namesAWrongBucket() {
         try (ObjectStore wrong =
                 Buckets.open(server.endpoint(), "s3://buckte", KEYS, Buckets.TIMEOUT)) {
