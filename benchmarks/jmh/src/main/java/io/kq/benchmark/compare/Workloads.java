@@ -79,6 +79,8 @@ final class Workloads {
         ProduceLoad large = new ProduceLoad(random, Batching.LARGE, PARTITIONS, false);
         ProduceLoad tiny = new ProduceLoad(Payloads.random(100), Batching.LARGE, PARTITIONS, false);
         ProduceLoad keyed = new ProduceLoad(Payloads.keyedJson(), Batching.LZ4, 60, false);
+        ProduceLoad zstd =
+                new ProduceLoad(Payloads.keyedJson(), Batching.LARGE_ZSTD, PARTITIONS, false);
         ProduceLoad tls = new ProduceLoad(random, Batching.LARGE, PARTITIONS, true);
         return List.of(
                 Workload.of("produce-default", small)
@@ -105,6 +107,12 @@ final class Workloads {
                         .warmUpWeight(2)
                         .row("rate", "Produce keyed JSON, lz4, 60 partitions", RECORDS_PER_SECOND)
                         .row("cpu", "Produce keyed JSON: broker CPU", SECONDS_PER_GIGABYTE),
+                Workload.of("produce-zstd", zstd)
+                        .row("rate", "Produce JSON, zstd, 256 KiB batches", RECORDS_PER_SECOND)
+                        .row(
+                                "cpu",
+                                "Produce zstd, 256 KiB batches: broker CPU",
+                                SECONDS_PER_GIGABYTE),
                 Workload.of("produce-tls", tls)
                         .withKqClient()
                         .warmUpWeight(2)

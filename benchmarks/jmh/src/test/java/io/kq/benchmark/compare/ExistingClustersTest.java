@@ -27,6 +27,7 @@ class ExistingClustersTest {
                         "produce-large",
                         "produce-100-bytes",
                         "produce-keyed",
+                        "produce-zstd",
                         "latency",
                         "consume-backlog",
                         "consume-groups",

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -84,7 +85,7 @@ public record KafkaClient(String bootstrap, Optional<Path> ca, Map<String, Strin
                 Map.of(
                         "batch.size", batching.bytesMax(),
                         "linger.ms", batching.linger().toMillis(),
-                        "compression.type", batching.lz4() ? "lz4" : "none");
+                        "compression.type", batching.compression().name().toLowerCase(Locale.ROOT));
         Callback callback =
                 (metadata, failure) -> {
                     if (failure == null) {

@@ -9,7 +9,6 @@ import io.kq.client.KqGroupConsumer;
 import io.kq.client.KqProducer;
 import io.kq.client.KqReader;
 import io.kq.client.ProducerConfig;
-import io.kq.client.ProducerConfig.Compression;
 import io.kq.client.ProducerRecord;
 import io.kq.client.batch.SendCallback;
 import io.kq.client.group.GroupConfig;
@@ -41,7 +40,7 @@ public record KqClient(String bootstrap, Optional<Path> ca) implements Client {
                 ProducerConfig.builder()
                         .batchBytesMax(batching.bytesMax())
                         .linger(batching.linger())
-                        .compression(batching.lz4() ? Compression.LZ4 : Compression.NONE)
+                        .compression(batching.compression())
                         .build();
         return writer(topic, settings, acks);
     }

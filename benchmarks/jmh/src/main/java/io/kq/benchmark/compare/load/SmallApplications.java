@@ -3,6 +3,7 @@ package io.kq.benchmark.compare.load;
 import io.kq.benchmark.compare.client.Acks;
 import io.kq.benchmark.compare.client.Batching;
 import io.kq.benchmark.compare.client.Client;
+import io.kq.client.ProducerConfig.Compression;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +22,8 @@ import org.apache.kafka.common.TopicPartition;
 final class SmallApplications implements AutoCloseable {
     static final int BULK_BYTES = 16 << 10;
 
-    private static final Batching BULK = new Batching(128 << 10, Duration.ofMillis(100), false);
+    private static final Batching BULK =
+            new Batching(128 << 10, Duration.ofMillis(100), Compression.NONE);
     private static final int SMALL_PARTITIONS = 6;
 
     /** Of each application, so that they are likely to have coordinators on all nodes. */
