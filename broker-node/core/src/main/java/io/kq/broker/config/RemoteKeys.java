@@ -128,7 +128,8 @@ public final class RemoteKeys {
                     TieringKeys.BACKUP_ENABLE,
                     TieringKeys.BACKUP_KEEP_DELETED,
                     TieringKeys.BACKUP_COMPACTION_WAIT,
-                    TieringKeys.BACKUP_RETENTION);
+                    TieringKeys.BACKUP_RETENTION,
+                    TieringKeys.BACKUP_OFFSETS_EXCLUDE);
 
     private RemoteKeys() {}
 

@@ -1,5 +1,6 @@
 package io.kq.broker.config;
 
+import com.google.re2j.Pattern;
 import io.kq.metadata.image.BackupSettings;
 import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.ErrorCode;
@@ -8,6 +9,7 @@ import io.kq.protocol.tier.TierMode;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Settings of the uploads and deletions of tiered storage; part of {@link RemoteKeys#ALL}. */
 public final class TieringKeys {
@@ -107,10 +109,25 @@ public final class TieringKeys {
                                     + " they have one.")
                     .asClusterWide();
 
+    static final ConfigKey<Pattern> BACKUP_OFFSETS_EXCLUDE =
+            ConfigKey.absent(
+                    "remote.backup.connect.offsets.exclude",
+                    TopicKeys.NAME_PATTERN,
+                    "no topic",
+                    "An RE2 expression for the whole names of topics that do not hold Kafka"
+                        + " Connect's offsets, although their keys look like them. Restore points"
+                        + " need no pause in their writes. The active controller's value applies.");
+
     /** For elections and restarts, beyond the time that two points take. */
     private static final Duration POINT_GRACE = Duration.ofMinutes(5);
 
     private TieringKeys() {}
+
+    /** Tests whether the operator has declared that a topic does not hold Connect's offsets. */
+    public static Predicate<String> withoutConnectOffsets(Settings settings) {
+        Optional<Pattern> names = settings.find(BACKUP_OFFSETS_EXCLUDE);
+        return name -> names.isPresent() && names.get().matches(name);
+    }
 
     /** The age from which the newest restore point is stale. */
     public static Duration pointAgeMax(Settings settings) {

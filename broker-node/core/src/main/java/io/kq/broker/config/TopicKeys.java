@@ -51,10 +51,13 @@ public final class TopicKeys {
                     "no rule",
                     "The most partitions that a client may give a topic.");
 
+    static final ConfigType<Pattern> NAME_PATTERN =
+            new ConfigType<>("regular expression", "", TopicKeys::pattern);
+
     public static final ConfigKey<Pattern> POLICY_NAME_PATTERN =
             ConfigKey.absent(
                     "topic.policy.name.pattern",
-                    new ConfigType<>("regular expression", "", TopicKeys::pattern),
+                    NAME_PATTERN,
                     "no rule",
                     "An RE2 expression that the whole name of a client's new topic must match.");
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ final class ConnectOffsets {
     private static final String ENVELOPE = "{\"schema\":null,\"payload\":";
 
     private final CutSource source;
+    private final Predicate<String> isExcluded;
 
     /** Kept between cuts, so that no commit waits while keys are read. */
     private final Set<UUID> known = new HashSet<>();
@@ -48,8 +50,9 @@ final class ConnectOffsets {
                 throws InterruptedException;
     }
 
-    ConnectOffsets(CutSource source) {
+    ConnectOffsets(CutSource source, Predicate<String> isExcluded) {
         this.source = source;
+        this.isExcluded = isExcluded;
     }
 
     /**
@@ -93,7 +96,9 @@ final class ConnectOffsets {
         throw new RejectedException(
                 ErrorCode.FAILED_PRECONDITION,
                 "topics with keys like those of Kafka Connect's offsets are written without a"
-                        + " pause, and the controller's log names them");
+                        + " pause; the controller's log names them, and"
+                        + " remote.backup.connect.offsets.exclude exempts those that are not"
+                        + " Connect's");
     }
 
     /**
@@ -105,6 +110,9 @@ final class ConnectOffsets {
             throws InterruptedException {
         int countBefore = known.size();
         Set<UUID> examined = new HashSet<>(known);
+        source.image().topics().values().stream()
+                .filter(topic -> isExcluded.test(topic.name()))
+                .forEach(topic -> examined.add(topic.id()));
         for (Map.Entry<TopicIdPartition, Long> earlier : earlierEnds.entrySet()) {
             TopicIdPartition id = earlier.getKey();
             long later = laterEnds.getOrDefault(id, earlier.getValue());
@@ -140,7 +148,7 @@ final class ConnectOffsets {
 
     /**
      * Connect writes a JSON array of the connector's name and its source partition, or null. A
-     * wrong match loses nothing.
+     * wrong match loses nothing, but can delay restore points.
      */
     private static boolean mayBeOffset(RecordKey key) {
         String text = key.text();

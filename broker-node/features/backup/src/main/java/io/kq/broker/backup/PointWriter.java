@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +44,7 @@ public final class PointWriter {
     private final BooleanSupplier controlling;
     private final CutSource source;
     private final StoredPoints points;
-    private final Schedule schedule;
+    private final Options options;
     private final PointRetention retention;
     private final Clock clock;
     private final RandomSource random;
@@ -67,8 +68,11 @@ public final class PointWriter {
      *
      * @param interval between two cuts, at least
      * @param retention of all points but the newest
+     * @param withoutOffsets the names of topics that do not hold Connect's offsets, whatever their
+     *     keys
      */
-    public record Schedule(Duration interval, Duration retention) {}
+    public record Options(
+            Duration interval, Duration retention, Predicate<String> withoutOffsets) {}
 
     /**
      * The store of {@code points} must reject the writes of a cluster that is not its owner.
@@ -80,18 +84,18 @@ public final class PointWriter {
             CutSource source,
             StoredPoints points,
             Function<Name, Optional<PointPromise>> promises,
-            Schedule schedule,
+            Options options,
             Clock clock,
             RandomSource random) {
         this.controlling = controlling;
         this.source = source;
         this.points = points;
-        this.schedule = schedule;
-        this.retention = new PointRetention(schedule.retention(), promises);
+        this.options = options;
+        this.retention = new PointRetention(options.retention(), promises);
         this.clock = clock;
         this.random = random;
         this.review = new PointReview(points.store());
-        this.offsets = new ConnectOffsets(source);
+        this.offsets = new ConnectOffsets(source, options.withoutOffsets());
         this.cutDueNanos = clock.nanoTime();
         this.checkDueNanos = cutDueNanos;
         this.expiryDueNanos = cutDueNanos;
@@ -156,13 +160,13 @@ public final class PointWriter {
             // A cluster that is too slow for any cut must not have its commits held all the time.
             cutDueNanos =
                     clock.nanoTime()
-                            + (allowed.equals(HOLD_MAX) ? schedule.interval().toNanos() : 0);
+                            + (allowed.equals(HOLD_MAX) ? options.interval().toNanos() : 0);
             pending =
                     new ClusterCut(source, random.nextLong(), allowed)
                             .take(clock, tolerance, offsets)
                             .orElse(null);
             hold = Collections.max(List.of(allowed.dividedBy(2), HOLD_MIN));
-            cutDueNanos = clock.nanoTime() + schedule.interval().toNanos();
+            cutDueNanos = clock.nanoTime() + options.interval().toNanos();
             if (pending == null) {
                 // This cut was fast enough, and each topic is discovered only once.
                 hold = allowed;
@@ -183,8 +187,7 @@ public final class PointWriter {
                             + " or a transaction is open";
             cut.requireReachable(source, tolerance, clock.nanoTime());
             checkDueNanos =
-                    clock.nanoTime()
-                            + Math.min(PAUSE.toNanos(), schedule.interval().toNanos() / 10);
+                    clock.nanoTime() + Math.min(PAUSE.toNanos(), options.interval().toNanos() / 10);
             return false;
         }
         ClusterBackup point =
@@ -218,7 +221,7 @@ public final class PointWriter {
         List<Name> expired =
                 new ArrayList<>(image.brokerConfigs().backsUp() ? retention.expired(own) : own);
         if (offlineCount > 0) {
-            long since = clock.epochMillis() - schedule.retention().toMillis();
+            long since = clock.epochMillis() - options.retention().toMillis();
             Stream.concat(
                             points.firstWithAllPartitions(own).stream(),
                             points.skipLagging(own).stream().limit(1))
@@ -250,6 +253,6 @@ public final class PointWriter {
     }
 
     private void pause() {
-        checkDueNanos = clock.nanoTime() + Math.min(PAUSE.toNanos(), schedule.interval().toNanos());
+        checkDueNanos = clock.nanoTime() + Math.min(PAUSE.toNanos(), options.interval().toNanos());
     }
 }

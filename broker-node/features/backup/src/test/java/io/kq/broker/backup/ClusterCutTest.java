@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -165,6 +166,20 @@ class ClusterCutTest {
     }
 
     @Test
+    void excludedTopicsNeedNoPause() throws Exception {
+        TopicIdPartition input = cluster.create("input", COMPACTED, OFFSET_KEY);
+        TopicIdPartition changelog = cluster.create("changelog", COMPACTED, OFFSET_KEY);
+        TopicIdPartition offsets = cluster.create("progress", COMPACTED, OFFSET_KEY);
+        cluster.excluded.addAll(List.of("input", "changelog"));
+        cluster.beforeRead = read -> cluster.append(input, changelog, offsets);
+
+        Map<TopicIdPartition, Long> ends = cluster.cut();
+
+        assertThat(ends.get(offsets)).isPositive().isLessThanOrEqualTo(ends.get(input));
+        assertThat(ends.get(offsets)).isLessThanOrEqualTo(ends.get(changelog));
+    }
+
+    @Test
     void anUnreadableKeyFailsTheCut() {
         TopicIdPartition table = cluster.create("table", COMPACTED, "7");
         cluster.keys.clear();
@@ -205,11 +220,12 @@ class ClusterCutTest {
     private static final class Cluster implements CutSource {
         final Map<TopicIdPartition, Long> ends = new HashMap<>();
         final Map<UUID, String> keys = new HashMap<>();
+        final Set<String> excluded = new HashSet<>();
         IntConsumer beforeRead = read -> {};
         int readCount;
         CutStep.Phase lastPhase = CutStep.Phase.RELEASE;
         private final List<MetadataRecord> records = new ArrayList<>();
-        private ConnectOffsets offsets = new ConnectOffsets(this);
+        private ConnectOffsets offsets = new ConnectOffsets(this, excluded::contains);
 
         Cluster() {
             records.add(new ClusterCreated("old", 1, 1, 0));
@@ -237,7 +253,7 @@ class ClusterCutTest {
         }
 
         void failOver() {
-            offsets = new ConnectOffsets(this);
+            offsets = new ConnectOffsets(this, excluded::contains);
         }
 
         /** Repeats the cut at most once for each topic that it recognizes. */

@@ -92,7 +92,8 @@ class RestorePointSimulationTest {
                         world,
                         points,
                         name -> Optional.empty(),
-                        new PointWriter.Schedule(Duration.ofMillis(100), Duration.ofDays(1)),
+                        new PointWriter.Options(
+                                Duration.ofMillis(100), Duration.ofDays(1), name -> false),
                         world.clock,
                         random);
         int count = 0;

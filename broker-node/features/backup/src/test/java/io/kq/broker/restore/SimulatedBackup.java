@@ -56,7 +56,7 @@ final class SimulatedBackup implements CutSource {
                         this,
                         points,
                         catalog::promiseOf,
-                        new PointWriter.Schedule(INTERVAL, Duration.ofDays(7)),
+                        new PointWriter.Options(INTERVAL, Duration.ofDays(7), name -> false),
                         node.clock,
                         node.random);
     }

@@ -117,8 +117,10 @@ public final class BackupFeature {
                         cluster,
                         points,
                         catalog::promiseOf,
-                        new PointWriter.Schedule(
-                                interval, settings.get(TieringKeys.BACKUP_RETENTION)),
+                        new PointWriter.Options(
+                                interval,
+                                settings.get(TieringKeys.BACKUP_RETENTION),
+                                TieringKeys.withoutConnectOffsets(settings)),
                         clock,
                         random);
         BackupSwitch enabling =
