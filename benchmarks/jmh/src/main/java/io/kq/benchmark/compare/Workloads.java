@@ -13,6 +13,7 @@ import io.kq.benchmark.compare.load.Backlog;
 import io.kq.benchmark.compare.load.CommitLoad;
 import io.kq.benchmark.compare.load.ConsumeLoad;
 import io.kq.benchmark.compare.load.FailoverLoad;
+import io.kq.benchmark.compare.load.FailoverLoad.Fault;
 import io.kq.benchmark.compare.load.FleetLoad;
 import io.kq.benchmark.compare.load.GroupsLoad;
 import io.kq.benchmark.compare.load.IdleLoad;
@@ -258,22 +259,28 @@ final class Workloads {
 
     private static List<Workload> failovers() {
         return List.of(
-                Workload.of("failover-leader", new FailoverLoad(false, true, false))
+                Workload.of("failover-leader", new FailoverLoad(false, true, Fault.KILL))
                         .warmUpWeight(0)
                         .overheadSeconds(19)
                         .headline("gap", "Write gap after kill -9 of the leader", SECONDS)
                         .row("delivery", "Queue delivery gap after that kill", SECONDS)
                         .row("restart", "Restart of that node, until it is in sync", SECONDS),
-                Workload.of("failover-controller", new FailoverLoad(true, false, false))
+                Workload.of("failover-controller", new FailoverLoad(true, false, Fault.KILL))
                         .warmUpWeight(0)
                         .overheadSeconds(21)
-                        .row("gap", "Write gap if the leader is also the controller", SECONDS));
+                        .row("gap", "Write gap if the leader is also the controller", SECONDS),
+                Workload.of("failover-frozen", new FailoverLoad(false, false, Fault.FREEZE))
+                        .warmUpWeight(0)
+                        .overheadSeconds(23)
+                        .headline("gap", "Write gap if the leader freezes", SECONDS));
     }
 
     /** Not among the usual ones, because it needs root. */
     static List<Workload> starved() {
         return List.of(
-                Workload.of("failover-starved", new FailoverLoad(true, false, true))
+                Workload.of(
+                                "failover-starved",
+                                new FailoverLoad(true, false, Fault.KILL_AND_STARVE))
                         .warmUpWeight(0)
                         .overheadSeconds(90)
                         .row("gap", "Write gap after kill -9 of a starved controller", SECONDS));

@@ -116,6 +116,11 @@ public final class Cluster {
         nodes.get(node).destroyForcibly();
     }
 
+    /** Sends SIGSTOP. */
+    public void freeze(int node) throws IOException, InterruptedException {
+        Commands.run(new ProcessBuilder("sh", "-c", "kill -STOP " + nodes.get(node).pid()));
+    }
+
     /** Sends SIGTERM, and waits until the process has ended. */
     public void shutDown(int node) throws InterruptedException {
         nodes.get(node).destroy();

@@ -3,22 +3,37 @@ package io.kq.benchmark.compare.load;
 import io.kq.benchmark.compare.client.Acks;
 import io.kq.benchmark.compare.client.Batching;
 import io.kq.benchmark.compare.client.Client;
+import io.kq.benchmark.compare.client.KafkaClient;
 import io.kq.benchmark.compare.cluster.Cluster;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Kills the leader of a partition that gets 200 records a second, and restarts it once writes have
+ * Stops the leader of a partition that gets 200 records a second, and restarts it once writes have
  * resumed. Figures, in seconds: {@code gap}, the longest time without an acknowledgement from the
- * kill on, and {@code restart}, from starting the process until it is back in the ISR.
+ * fault on, and {@code restart}, from starting the process until it is back in the ISR.
  *
  * @param controller whether the leader is also the active controller
  * @param queue whether a {@link QueueWatch} reads the partition, and adds its figures
- * @param starved whether the nodes suffer {@link Starvation} from the kill until writes resume
  */
-public record FailoverLoad(boolean controller, boolean queue, boolean starved) implements Load {
+public record FailoverLoad(boolean controller, boolean queue, Fault fault) implements Load {
+
+    /** What happens to the leader. */
+    public enum Fault {
+        KILL,
+        /** The other nodes suffer {@link Starvation} from the kill until writes resume. */
+        KILL_AND_STARVE,
+        /** As with a lost machine, its connections stay open and only timeouts reveal it. */
+        FREEZE
+    }
+
+    /**
+     * With its default of 30 s, the producer's wait for a frozen leader would hide the failover.
+     */
+    private static final Map<String, String> SHORT_TIMEOUT = Map.of("request.timeout.ms", "1000");
 
     private static final int PER_SECOND = 200;
     private static final int VALUE_BYTES = 100;
@@ -33,7 +48,7 @@ public record FailoverLoad(boolean controller, boolean queue, boolean starved) i
         AtomicLong sent = new AtomicLong();
         Map<String, Double> figures = new HashMap<>();
         try (QueueWatch watch = queue ? new QueueWatch(round, topic) : null;
-                Client.Writer writer = round.client(false).writer(topic, Batching.DEFAULT, acks);
+                Client.Writer writer = client(round).writer(topic, Batching.DEFAULT, acks);
                 Workers sender = Workers.start(1, (workers, i) -> send(writer, sent, workers))) {
             await(acks, 2 * PER_SECOND);
             if (watch != null) {
@@ -43,12 +58,18 @@ public record FailoverLoad(boolean controller, boolean queue, boolean starved) i
             if ((round.topics().activeController() == victim) != controller) {
                 throw new IllegalStateException("The active controller changed before the kill.");
             }
-            Starvation starvation = starved ? new Starvation(cluster) : null;
+            Starvation starvation = fault == Fault.KILL_AND_STARVE ? new Starvation(cluster) : null;
             try (starvation) {
                 gap.start();
-                cluster.kill(victim);
-                // The later ones of these records are sent when the process has certainly ended.
+                if (fault == Fault.FREEZE) {
+                    cluster.freeze(victim);
+                } else {
+                    cluster.kill(victim);
+                }
+                // The later ones of these records are sent when the process has certainly stopped.
                 await(acks, sent.get() + PER_SECOND / 2);
+            } finally {
+                cluster.kill(victim);
             }
             sender.join();
             if (watch != null) {
@@ -64,6 +85,12 @@ public record FailoverLoad(boolean controller, boolean queue, boolean starved) i
         round.topics().awaitInSync(topic);
         figures.put("restart", (System.nanoTime() - startNanos) / 1e9);
         return figures;
+    }
+
+    private Client client(Round round) {
+        return fault == Fault.FREEZE
+                ? new KafkaClient(round.cluster().bootstrap(false), Optional.empty(), SHORT_TIMEOUT)
+                : round.client(false);
     }
 
     private static void send(Client.Writer writer, AtomicLong sent, Workers workers) {

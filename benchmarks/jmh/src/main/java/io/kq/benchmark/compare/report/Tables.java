@@ -66,7 +66,7 @@ public final class Tables {
         Set<String> conditions = new LinkedHashSet<>();
         for (Outcome outcome : results.outcomes(rows)) {
             if (isInReadme(outcome)) {
-                conditions.add(results.conditions(outcome.row().workload()));
+                conditions.add(versions(results.conditions(outcome.row().workload())));
                 lines.add(
                         line(
                                 outcome.row().title() + outcome.mark(),
@@ -78,6 +78,11 @@ public final class Tables {
         }
         String footer = String.join(" ", conditions) + caveats(rows, results);
         return String.join("\n", lines) + "\n\n" + footer + "\n";
+    }
+
+    /** Drops the machine and the options, which follow a colon. */
+    private static String versions(String conditions) {
+        return conditions.replaceFirst(": .*", ".");
     }
 
     private static boolean isInReadme(Outcome outcome) {
