@@ -15,6 +15,8 @@ slow_variables() {
 name_resources() {
   [[ -s $state/prefix ]] || printf 'kq-suite-%04x%04x\n' "$RANDOM" "$RANDOM" >"$state/prefix"
   prefix=$(<"$state/prefix")
+  # The clean-up removes whatever starts with it, so an empty one would match all of the user's resources.
+  [[ $prefix =~ ^kq-suite-[0-9a-f]{8}$ ]] || refuse "$state/prefix has no valid prefix" "check that its disk has room, and remove that file"
   loaded_image=$prefix:loaded built_image=$prefix:built
 }
 
