@@ -16,6 +16,7 @@ import io.kq.benchmark.compare.load.FailoverLoad;
 import io.kq.benchmark.compare.load.FailoverLoad.Fault;
 import io.kq.benchmark.compare.load.FleetLoad;
 import io.kq.benchmark.compare.load.GroupsLoad;
+import io.kq.benchmark.compare.load.IdleCpuLoad;
 import io.kq.benchmark.compare.load.IdleLoad;
 import io.kq.benchmark.compare.load.KeyOrderLoad;
 import io.kq.benchmark.compare.load.LatencyLoad;
@@ -44,7 +45,8 @@ final class Workloads {
     /**
      * In the order in which they run. Idle memory needs nodes that have done nothing. Small
      * requests warm up a path faster than large ones, so default batching comes before the other
-     * producers, and latency before the backlog. Failovers leave cold nodes behind.
+     * producers, and latency before the backlog. Commits warm up the heartbeats' path for the idle
+     * CPU. Failovers leave cold nodes behind.
      */
     static List<Workload> all() {
         return Stream.of(
@@ -53,6 +55,7 @@ final class Workloads {
                         latency(),
                         consume(),
                         commits(),
+                        idleCpu(),
                         acrossZones(),
                         queues(),
                         move(),
@@ -160,6 +163,13 @@ final class Workloads {
                 Workload.of("transactions", new TransactionLoad(16))
                         .warmUpWeight(3)
                         .headline("rate", "Small transactions, 16 producers", PER_SECOND));
+    }
+
+    private static List<Workload> idleCpu() {
+        return List.of(
+                Workload.of("idle-cpu", new IdleCpuLoad())
+                        .overheadSeconds(1)
+                        .row("cpu", "Three idle nodes: share of one CPU", Row.Unit.PERCENT));
     }
 
     private static List<Workload> acrossZones() {
