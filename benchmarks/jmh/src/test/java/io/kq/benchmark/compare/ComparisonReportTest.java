@@ -61,17 +61,6 @@ class ComparisonReportTest {
     }
 
     @Test
-    void aRowIsMarkedIfAProductStayedCold() {
-        Sample cold = new Sample(RATE.workload(), Sample.COLD, REFERENCE, 1);
-        Sample warm = new Sample(DELAY.workload(), Sample.COLD, KQ, 0);
-        store(RATE, List.of(samples(RATE, REFERENCE, 1), List.of(cold)));
-        store(DELAY, List.of(samples(DELAY, KQ, 1), List.of(warm)));
-
-        assertThat(Tables.full(List.of(RATE, DELAY), results, "Kafka"))
-                .contains("| Rate (1/s) † |", "| Delay (s) |");
-    }
-
-    @Test
     void missingOrZeroMeasurementGivesNoRatio() {
         store(RATE, List.of(samples(RATE, KQ, 5)));
         store(DELAY, List.of(samples(DELAY, KQ, 5), samples(DELAY, REFERENCE, 0)));
@@ -136,22 +125,6 @@ class ComparisonReportTest {
                                         .doesNotContainIgnoringCase("delay"));
         assertThat(report.explain())
                 .contains("Not valid: delay on Kafka: not steady after the warm-up.");
-    }
-
-    @Test
-    void anUnvalidatedFileIsPublishedWholeUntilARunStoresInIt(@TempDir Path root)
-            throws IOException {
-        Report report = emptyReport(root);
-        Path file = report.resultsFile(17);
-        Path page = root.resolve("docs/measurements/benchmarks.md");
-        Files.write(file, List.of("# Unvalidated", "# delay: Old.", "delay\tx\tKQ\t1"));
-        assertThat(report.files().get(page)).contains("Delay (s)");
-
-        Results stored = Results.read(file);
-        stored.replace(RATE.workload(), "New.", samples(RATE, KQ, 1));
-        stored.write(file);
-
-        assertThat(report.files().get(page)).contains("No valid results").doesNotContain("|");
     }
 
     private static Report emptyReport(Path root) throws IOException {

@@ -62,7 +62,7 @@ final class Chart {
         svg.append(STYLE);
         add("<rect class=\"page\" width=\"100%%\" height=\"100%%\"/>");
         add("<text class=\"title\" x=\"16\" y=\"24\">%s</text>", title);
-        legend(outcomes.stream().anyMatch(Outcome::isCold));
+        legend();
         axis(bottom);
         for (int i = 0; i < outcomes.size(); i++) {
             row(outcomes.get(i), TOP + i * ROW_HEIGHT + ROW_HEIGHT / 2);
@@ -71,7 +71,7 @@ final class Chart {
         return svg.toString();
     }
 
-    private void legend(boolean hasColdRows) {
+    private void legend() {
         int y = 44;
         bar("ahead", 16, 30, y);
         text(36, y, "start", "Kafka's client: kq ahead");
@@ -81,9 +81,6 @@ final class Chart {
         text(346, y, "start", "Ranges overlap");
         dot(473, y);
         text(486, y, "start", "kq with its own client");
-        if (hasColdRows) {
-            text(646, y, "start", "† Still warming up");
-        }
     }
 
     private void axis(int bottom) {
@@ -103,8 +100,8 @@ final class Chart {
     private void row(Outcome outcome, int y) {
         double advantage = outcome.advantage(Contender.KQ).orElseThrow();
         String style = advantage < 1 ? "behind" : "ahead";
-        text(LABELS_END, y, "end", outcome.row().label() + outcome.mark());
-        bar(outcome.rangesOverlap() ? style + " overlap" : style, ORIGIN, x(advantage), y);
+        text(LABELS_END, y, "end", outcome.row().label());
+        bar(outcome.isEqual() ? style + " overlap" : style, ORIGIN, x(advantage), y);
         outcome.advantage(Contender.KQ_CLIENT).ifPresent(own -> dot(x(own), y));
         text(VALUES_END, y, "end", verdict(outcome, advantage));
     }

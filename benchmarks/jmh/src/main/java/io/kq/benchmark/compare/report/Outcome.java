@@ -13,20 +13,6 @@ record Outcome(Row row, Results results) {
         return results.summary(row.workload(), Sample.JIT, contender);
     }
 
-    /** Whether either product had not become steady, or its JIT compilers were still busy. */
-    boolean isCold() {
-        return isCold(Contender.REFERENCE) || isCold(Contender.KQ);
-    }
-
-    private boolean isCold(Contender contender) {
-        return !Validity.coldness(results, row.workload(), contender).isEmpty();
-    }
-
-    /** What follows the row's name in a table or the chart. */
-    String mark() {
-        return isCold() ? " †" : "";
-    }
-
     /** The contender's median divided by the reference's; empty unless both are positive. */
     Optional<Double> ratio(Contender contender) {
         return median(contender)
@@ -42,20 +28,15 @@ record Outcome(Row row, Results results) {
         return ratio(contender).map(ratio -> row.unit().advantage(ratio, 1));
     }
 
-    /** Whether the rounds do not tell the products apart. Unvalidated tables name a leader. */
+    /** Whether the rounds do not tell the products apart, because their ranges overlap. */
     boolean isEqual() {
-        return rangesOverlap() && !results.isUnvalidated();
+        return of(Contender.KQ)
+                .flatMap(own -> of(Contender.REFERENCE).map(own::overlaps))
+                .orElse(false);
     }
 
     /** Whether kq with Kafka's client is worse than the reference. */
     boolean isBehind() {
         return !isEqual() && advantage(Contender.KQ).filter(times -> times < 1).isPresent();
-    }
-
-    /** Whether the rounds of kq with Kafka's client and of the reference overlap. */
-    boolean rangesOverlap() {
-        return of(Contender.KQ)
-                .flatMap(own -> of(Contender.REFERENCE).map(own::overlaps))
-                .orElse(false);
     }
 }

@@ -55,7 +55,7 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
     /** The content that each file should have. */
     public Map<Path, String> files() throws IOException {
         SortedMap<Integer, Results> stored = stored();
-        stored.replaceAll((version, results) -> published(results, Validity.SHORT_ROUNDS));
+        stored.replaceAll((version, results) -> Validity.SHORT_ROUNDS.valid(results));
         stored.values().removeIf(results -> results.runs().isEmpty());
         Map<Path, String> files = new HashMap<>();
         String headline = NO_SAMPLES;
@@ -101,20 +101,15 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
         List<String> lines = new ArrayList<>();
         lines.add(
                 file.getFileName()
-                        + (results.isUnvalidated() ? " (published unvalidated)" : "")
                         + " has valid samples of "
                         + validity.valid(results).workloads());
         lines.addAll(validity.explain(results, results.workloads(), "Kafka"));
         return lines;
     }
 
-    private static Results published(Results stored, Validity validity) {
-        return stored.isUnvalidated() ? stored : validity.valid(stored);
-    }
-
     private void addSuite(SuiteTable suite, Path benchmarks, Map<Path, String> files)
             throws IOException {
-        Results results = published(Results.read(resultsFile(suite)), suite.validity());
+        Results results = suite.validity().valid(Results.read(resultsFile(suite)));
         String heading = "\n### " + suite.title() + "\n\n";
         if (results.runs().isEmpty()) {
             embed(heading + NO_SAMPLES + "\n", benchmarks, ": " + suite.name(), files);

@@ -21,13 +21,6 @@ public final class Results {
     private static final String HEADER = "# ";
     private static final String SEPARATOR = ": ";
 
-    /**
-     * The first line of a file that is older than the rules of {@link Validity}, and is published
-     * whole. It is never written, so the next run that stores samples in the file ends that.
-     */
-    private static final String UNVALIDATED = "# Unvalidated";
-
-    private boolean unvalidated;
     private final Map<String, String> conditions = new LinkedHashMap<>();
     private final List<Sample> samples = new ArrayList<>();
 
@@ -35,9 +28,7 @@ public final class Results {
     public static Results read(Path file) throws IOException {
         Results results = new Results();
         for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
-            if (line.equals(UNVALIDATED)) {
-                results.unvalidated = true;
-            } else if (line.startsWith(HEADER)) {
+            if (line.startsWith(HEADER)) {
                 String[] parts = line.substring(HEADER.length()).split(SEPARATOR, 2);
                 results.conditions.put(parts[0], parts[1]);
             } else {
@@ -68,11 +59,6 @@ public final class Results {
         } else {
             conditions.put(workload, runConditions);
         }
-        unvalidated = false;
-    }
-
-    boolean isUnvalidated() {
-        return unvalidated;
     }
 
     List<String> workloads() {

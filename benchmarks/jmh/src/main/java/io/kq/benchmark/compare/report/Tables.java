@@ -32,7 +32,7 @@ public final class Tables {
         for (Outcome outcome : results.outcomes(rows)) {
             lines.add(
                     line(
-                            outcome.row().title() + outcome.mark(),
+                            outcome.row().title(),
                             outcome.of(REFERENCE).map(Summary::withRange).orElse(ABSENT),
                             outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
                             ratio(outcome),
@@ -51,7 +51,7 @@ public final class Tables {
         for (Outcome outcome : results.outcomes(rows)) {
             lines.add(
                     line(
-                            outcome.row().title() + outcome.mark(),
+                            outcome.row().title(),
                             outcome.of(KQ).map(Summary::withRange).orElse(ABSENT),
                             percent(outcome.jit(KQ))));
         }
@@ -69,7 +69,7 @@ public final class Tables {
                 conditions.add(versions(results.conditions(outcome.row().workload())));
                 lines.add(
                         line(
-                                outcome.row().title() + outcome.mark(),
+                                outcome.row().title(),
                                 median(outcome.of(REFERENCE)),
                                 median(outcome.of(KQ)),
                                 ratio(outcome),
@@ -91,12 +91,10 @@ public final class Tables {
 
     private static String caveats(List<Row> rows, Results results) {
         List<Outcome> outcomes = results.outcomes(rows);
-        boolean cold = outcomes.stream().filter(Tables::isInReadme).anyMatch(Outcome::isCold);
         long missing =
                 rows.size() - outcomes.stream().filter(one -> one.ratio(KQ).isPresent()).count();
         String ofAll = " of all " + rows.size() + " rows";
-        return (cold ? " Brokers were still warming up in rows with †." : "")
-                + (missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".");
+        return missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".";
     }
 
     private static String runs(Results results) {
@@ -124,8 +122,7 @@ public final class Tables {
         if (outcome.isEqual()) {
             return "equal";
         }
-        String leader = outcome.isBehind() ? "**" + reference + "**" : "kq";
-        return outcome.rangesOverlap() ? leader + ", ranges overlap" : leader;
+        return outcome.isBehind() ? "**" + reference + "**" : "kq";
     }
 
     private static String ratio(Outcome outcome) {

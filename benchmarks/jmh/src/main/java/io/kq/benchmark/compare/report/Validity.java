@@ -60,7 +60,7 @@ public record Validity(int roundsMin) {
     }
 
     /** The signs of cold JVMs. A workload without a warm-up, such as a failover, has none. */
-    static List<String> coldness(Results results, String workload, Contender contender) {
+    private static List<String> coldness(Results results, String workload, Contender contender) {
         List<String> signs = new ArrayList<>();
         if (results.values(workload, Sample.COLD, contender).stream().anyMatch(cold -> cold > 0)) {
             signs.add("not steady after the warm-up");
