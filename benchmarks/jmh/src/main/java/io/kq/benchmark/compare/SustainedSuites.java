@@ -127,13 +127,13 @@ final class SustainedSuites {
     }
 
     private static Workload slow(String name, String whose, boolean controller) {
-        String label = whose + " volume is slow, from 30 s on: ";
+        String label = whose + " volume is slow: p99 slowdown of ";
         return Workload.of("slow-" + name, new SickDiskLoad(false, controller))
                 .warmUpWeight(0)
                 .overheadSeconds(110)
-                .row("commit", label + "commitSync, p99 to that before", Unit.SLOWDOWN)
-                .row("transaction", label + "transaction, p99 to that before", Unit.SLOWDOWN)
-                .row("produce", label + "small write, p99 to that before", Unit.SLOWDOWN);
+                .row("commit", label + "commitSync", Unit.SLOWDOWN)
+                .row("transaction", label + "transactions", Unit.SLOWDOWN)
+                .row("produce", label + "small writes", Unit.SLOWDOWN);
     }
 
     /** The backlog of the usual comparison. */
