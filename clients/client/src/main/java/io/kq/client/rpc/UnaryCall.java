@@ -69,7 +69,7 @@ final class UnaryCall<Q, A> {
 
     /**
      * Time of attempts that say nothing of whether a node is there, and so are no search: it was
-     * connected and did not answer, or this process was held up beyond the attempt's deadline.
+     * connected and did not answer, or this process was held up while it connected.
      */
     private Duration awaited = Duration.ZERO;
 
@@ -310,8 +310,11 @@ final class UnaryCall<Q, A> {
             if (result.isDone()) {
                 return; // the client was closed
             }
-            if (isConnected() || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                awaited = awaited.plusNanos(calls.nanoTime() - beganNanos);
+            Duration taken = Duration.ofNanos(calls.nanoTime() - beganNanos);
+            // A running process would have given up the connection by then.
+            boolean wasHeldUp = !silent && taken.compareTo(CONNECT_MAX) > 0;
+            if (isConnected() || wasHeldUp || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                awaited = awaited.plus(taken);
             }
             A message = answer;
             if (status.isOk() && message != null) {

@@ -14,8 +14,10 @@ import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.runtime.Clock;
 import io.kq.runtime.FreePorts;
 import io.kq.runtime.RandomSource;
+import io.kq.runtime.TcpProxy;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -71,6 +73,27 @@ class UnaryCallIT {
                     });
 
             assertThat(begun.join()).allSatisfy(topics -> assertThat(topics.join()).hasSize(1));
+        }
+    }
+
+    /** A node closes a connection whose handshake takes too long. */
+    @Test
+    void aClientThatIsHeldUpUntilTheNodeClosesItsHandshakeConnectsAgain() throws Exception {
+        try (FakeCluster cluster = FakeCluster.start(1);
+                TcpProxy proxy = new TcpProxy(URI.create("//" + cluster.address(0)).getPort())) {
+            cluster.createTopic("t", 1);
+            proxy.cut();
+            var topics = to(LONG, proxy.address()).listTopics();
+            eventually("the handshake has begun", () -> proxy.held() > 0);
+
+            loop.submit(
+                    () -> {
+                        standStill(HELD_UP);
+                        proxy.resetAll();
+                        proxy.heal();
+                    });
+
+            assertThat(topics.join()).hasSize(1);
         }
     }
 
