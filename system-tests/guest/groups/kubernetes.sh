@@ -97,6 +97,18 @@ phase_upgrade() {
   kube exec kq-0 -- cat /etc/kq/kerberos/keytab | cmp - "$state/keytab"
 }
 
+# The node has 10 s to start its Raft server, which no setting extends. An emulated one can need more.
+replace_voter() {
+  local attempt status
+  for attempt in 1 2 3; do
+    step "kq cluster replace-voter, attempt $attempt"
+    status=0
+    kube exec kq-0 -- kq cluster replace-voter 1 || status=$?
+    ((status == 5)) || break # the exit code of a timeout
+  done
+  return "$status"
+}
+
 replace_volume() {
   local before
   before=$(volume_of kq-1)
@@ -105,8 +117,7 @@ replace_volume() {
   kube delete pod kq-1
   within 900 quietly kube wait --for=jsonpath='{.status.containerStatuses[0].started}'=true pod/kq-1
   [[ $(volume_of kq-1) != "$before" ]] || fail "kq-1 still has the volume $before"
-  step "kq cluster replace-voter"
-  kube exec kq-0 -- kq cluster replace-voter 1
+  replace_voter
   expect_ready_without_restarts 3
   within 900 kube exec kq-0 -- kq cluster health
 }
