@@ -97,10 +97,10 @@ phase_upgrade() {
   kube exec kq-0 -- cat /etc/kq/kerberos/keytab | cmp - "$state/keytab"
 }
 
-# The node has 10 s to start its Raft server, which no setting extends. An emulated one can need more.
+# The node has 10 s to start its Raft server, and the change 30 s. No setting extends them, and emulation can need more.
 replace_voter() {
   local attempt status
-  for attempt in 1 2 3; do
+  for attempt in {1..5}; do
     step "kq cluster replace-voter, attempt $attempt"
     status=0
     kube exec kq-0 -- kq cluster replace-voter 1 || status=$?
