@@ -167,11 +167,20 @@ def count_faults(ledger: Ledger, read: list[Record]) -> dict[str, int]:
     }
 
 
+def read_whole(command: list[str]) -> bytes:
+    """`kubectl exec` can cut off a large output and still exit with 0. kcat itself ends every line."""
+    for _ in range(3):
+        output = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=PATIENCE_SECONDS, check=True).stdout
+        if not output or output.endswith(b"\n"):
+            return output
+        print(f"kcat's output was cut off after {len(output)} bytes.")
+    sys.exit("error: no read returned kcat's whole output")
+
+
 def verify(file: Path, topic: str, kcat: list[str]) -> None:
     ledger = Ledger.read(file)
     command = [*kcat, "-C", "-E", "-e", "-q", "-J", "-m", "120", "-o", "beginning", "-t", topic, *options("check.crcs=true")]
-    output = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, timeout=PATIENCE_SECONDS, check=True)
-    messages = map(json.loads, output.stdout.splitlines())
+    messages = map(json.loads, read_whole(command).splitlines())
     read = [Record(int(message["payload"]), message["partition"], message["offset"]) for message in messages]
     faults = count_faults(ledger, read)
     summary = ", ".join(f"{count} {fault}" for fault, count in faults.items())

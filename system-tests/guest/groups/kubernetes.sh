@@ -104,7 +104,7 @@ replace_voter() {
     step "kq cluster replace-voter, attempt $attempt"
     status=0
     kube exec kq-0 -- kq cluster replace-voter 1 || status=$?
-    ((status == 5)) || break # the exit code of a timeout
+    ((status == 5)) || break # no broker responded in time
   done
   return "$status"
 }
