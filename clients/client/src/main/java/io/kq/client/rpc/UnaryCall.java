@@ -68,8 +68,8 @@ final class UnaryCall<Q, A> {
     private final List<NodeAddress> unimplemented = new ArrayList<>();
 
     /**
-     * Time of attempts that say nothing of whether a node is there, and so are no search: it was
-     * connected and did not answer, or this process was held up while it connected.
+     * Time that says nothing of whether a node is there, and so is no search: it was connected and
+     * did not answer, or this process was held up.
      */
     private Duration awaited = Duration.ZERO;
 
@@ -219,8 +219,14 @@ final class UnaryCall<Q, A> {
                     older ? upgradeNeeded() : failures.unreachable(elapsed(), !maybeDone));
             return;
         }
-        later(SEARCH_PAUSES.get(emptyRounds), this::newRound);
-        emptyRounds++;
+        Duration pause = SEARCH_PAUSES.get(emptyRounds++);
+        long dueNanos = calls.nanoTime() + pause.toNanos();
+        later(pause, () -> resumeSearch(dueNanos));
+    }
+
+    private void resumeSearch(long dueNanos) {
+        awaited = awaited.plusNanos(Math.max(0, calls.nanoTime() - dueNanos));
+        newRound();
     }
 
     private void refused(RejectedException rejection) {
@@ -312,7 +318,7 @@ final class UnaryCall<Q, A> {
             }
             Duration taken = Duration.ofNanos(calls.nanoTime() - beganNanos);
             // A running process would have given up the connection by then.
-            boolean wasHeldUp = !silent && taken.compareTo(CONNECT_MAX) > 0;
+            boolean wasHeldUp = !silent && taken.compareTo(CONNECT_MAX.plusSeconds(1)) > 0;
             if (isConnected() || wasHeldUp || status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 awaited = awaited.plus(taken);
             }

@@ -98,6 +98,31 @@ class UnaryCallIT {
     }
 
     @Test
+    void aClientThatIsHeldUpBetweenTwoRoundsStillFindsTheNode() throws Exception {
+        try (FakeCluster cluster = FakeCluster.start(1)) {
+            cluster.createTopic("t", 1);
+            AdminCalls client = to(LONG, cluster.address(0));
+            cluster.node(0).stop();
+            var topics = client.listTopics();
+            CompletableFuture<Void> isHeldUp = new CompletableFuture<>();
+            CompletableFuture<Void> isUp = new CompletableFuture<>();
+
+            loop.schedule(
+                    Duration.ofMillis(500),
+                    () -> {
+                        isHeldUp.complete(null);
+                        standStill(HELD_UP);
+                        isUp.join();
+                    });
+            isHeldUp.join();
+            cluster.node(0).start();
+            isUp.complete(null);
+
+            assertThat(topics.join()).hasSize(1);
+        }
+    }
+
+    @Test
     void aNodeThatComesUpAfterAWholeSearchOfRefusalsByAnotherIsStillReached() throws Exception {
         try (FakeCluster cluster = FakeCluster.start(2)) {
             AdminCalls client = to(LONG, cluster.address(0), cluster.address(1));
