@@ -20,7 +20,7 @@ public record Sample(String workload, String figure, Contender contender, double
     /** The figure for the percentage of a fixed offered rate that the contender has handled. */
     public static final String ACHIEVED = "achieved";
 
-    /** The figure for the brokers' CPU time per unit of work. */
+    /** The figure for the brokers' CPU time per unit of work, or of time. */
     public static final String CPU = "cpu";
 
     /** The figure for a round's rate, divided by that of a bare log right after it. */
