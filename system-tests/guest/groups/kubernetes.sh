@@ -99,12 +99,13 @@ phase_upgrade() {
 
 # The node has 10 s to start its Raft server, and the change 30 s. No setting extends them, and emulation can need more.
 replace_voter() {
-  local attempt status
+  local attempt output status
   for attempt in {1..5}; do
     step "kq cluster replace-voter, attempt $attempt"
     status=0
-    kube exec kq-0 -- kq cluster replace-voter 1 || status=$?
-    ((status == 5)) || break # no broker responded in time
+    output=$(kube exec kq-0 -- kq cluster replace-voter 1 2>&1) || status=$?
+    echo "$output"
+    [[ $output == *'[DEADLINE_EXCEEDED]'* ]] || break
   done
   return "$status"
 }
