@@ -357,25 +357,38 @@ class MetadataRollbackIT {
         List<Integer> all = IntStream.range(0, nodeCount).boxed().toList();
         startWithStore(storage, nodeCount);
         appendAndAwaitUpload("first");
-        Path position =
-                directory.resolve("store/positions").resolve(cluster.node(0).node().clusterId());
-        eventually("a metadata backup", () -> Files.exists(position));
-        cluster.awaitApplied();
+        awaitMetadataBackup();
         cluster.stopWithoutDraining(all);
         for (int id : all) {
             copy(cluster.dataDirectory(id), directory.resolve("snapshot-" + id));
         }
 
-        String before = Files.readString(position);
         cluster.startNodes(all);
         for (int i = 1; i <= laterCount; i++) {
             appendAndAwaitUpload("later " + i);
         }
-        eventually("a later metadata backup", () -> !Files.readString(position).equals(before));
+        awaitMetadataBackup();
         cluster.stopWithoutDraining(all);
         for (int id : all) {
             replace(cluster.dataDirectory(id), directory.resolve("snapshot-" + id));
         }
+    }
+
+    /**
+     * Waits for a backup of the current metadata. The next backup is not enough: it may have been
+     * begun at the start, with the same metadata as the snapshots.
+     */
+    private void awaitMetadataBackup() {
+        cluster.awaitApplied();
+        Node node = cluster.node(0).node();
+        long sequence = node.requests().log().image().cluster().lastBatchSequence();
+        Path position = directory.resolve("store/positions").resolve(node.clusterId());
+        eventually(
+                "a backup of metadata batch " + sequence,
+                () ->
+                        Files.exists(position)
+                                && Long.parseLong(Files.readString(position).split(" ", -1)[0])
+                                        >= sequence);
     }
 
     /** As {@code kq inspect} reads a log's directory. */
