@@ -155,6 +155,12 @@ final class FileObjectStore implements ObjectStore {
             return files.openReadOnly(pathOf(key));
         } catch (NoSuchFileException e) {
             requireRoot();
+        }
+        // The volume may have been mounted since the first attempt.
+        try {
+            return files.openReadOnly(pathOf(key));
+        } catch (NoSuchFileException e) {
+            requireRoot();
             throw ObjectStoreException.notFound(location, key);
         }
     }
@@ -176,6 +182,8 @@ final class FileObjectStore implements ObjectStore {
         try {
             requireRoot();
             collect(directory, prefix, afterKey, countMax, page);
+            // A volume that was unmounted meanwhile looks empty.
+            requireRoot();
         } catch (IOException e) {
             throw classified(e);
         }

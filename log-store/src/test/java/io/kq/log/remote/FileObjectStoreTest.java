@@ -2,6 +2,7 @@ package io.kq.log.remote;
 
 import static io.kq.log.remote.ObjectStoreContract.assertFails;
 import static io.kq.log.remote.ObjectStoreContract.text;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.kq.log.io.LogFiles;
@@ -9,6 +10,9 @@ import io.kq.log.remote.ObjectStoreException.Kind;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -31,11 +35,12 @@ class FileObjectStoreTest implements ObjectStoreContract {
     }
 
     private static ObjectStore storeIn(Path directory) {
+        return storeIn(directory, LogFiles.onDisk());
+    }
+
+    private static ObjectStore storeIn(Path directory, LogFiles files) {
         return new FileObjectStore(
-                new StoreUrl.Directory(directory),
-                LogFiles.onDisk(),
-                Clock.system(),
-                RandomSource.secure());
+                new StoreUrl.Directory(directory), files, Clock.system(), RandomSource.secure());
     }
 
     @Test
@@ -49,6 +54,33 @@ class FileObjectStoreTest implements ObjectStoreContract {
         assertFails(Kind.NO_SUCH_BUCKET, () -> store.listAll(""));
         assertFails(Kind.NO_SUCH_BUCKET, () -> store.delete("t/a"));
         assertThat(unmounted).doesNotExist();
+    }
+
+    @Test
+    void anObjectIsFoundIfItsDirectoryReturnsDuringTheRead() throws IOException {
+        Path away = Files.createDirectory(root.resolve("away"));
+        storeIn(away).put("t/a", text("a"));
+        Path mounted = root.resolve("mounted");
+        InvocationHandler mountsAfterTheFirstCall =
+                (proxy, method, args) -> {
+                    try {
+                        return method.invoke(LogFiles.onDisk(), args);
+                    } catch (InvocationTargetException e) {
+                        throw e.getTargetException();
+                    } finally {
+                        if (Files.exists(away)) {
+                            Files.move(away, mounted);
+                        }
+                    }
+                };
+        LogFiles files =
+                (LogFiles)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {LogFiles.class},
+                                mountsAfterTheFirstCall);
+
+        assertThat(storeIn(mounted, files).get("t/a")).asString(UTF_8).isEqualTo("a");
     }
 
     @Test
