@@ -26,6 +26,7 @@ class ReadmeClaimsTest {
             Map.of(
                     "reading a backlog", "Consume a backlog",
                     "a lone `commitSync`", "commitSync",
+                    "large zstd batches", "Produce zstd, 256 KiB batches: broker CPU",
                     "idle CPU", "Three idle nodes");
 
     private record Line(String title, String kq, String ahead) {}
