@@ -2,6 +2,7 @@ package io.kq.log;
 
 import io.kq.log.disk.WriteBehind;
 import io.kq.log.io.StorageFaultException;
+import io.kq.log.io.Writeback;
 import io.kq.log.layout.PartitionCheckpoint;
 import io.kq.log.producer.ProducerSnapshot;
 import io.kq.log.producer.ProducerSnapshotFiles;
@@ -81,7 +82,7 @@ final class LogSyncer {
         this.durable = checkpointAt(recovered.durable(), started, hadProducers(recovered));
         this.unsyncedAge = new UnsyncedAge(services.clock());
         this.flusher = services.housekeeping().nextFlusher();
-        this.backlog = services.writeBehind().backlog(this::syncAndLogFailure);
+        this.backlog = services.writeBehind().backlog(this::writeBack, this::syncAndLogFailure);
     }
 
     Path directory() {
@@ -164,6 +165,24 @@ final class LogSyncer {
             if (closedError == null) {
                 LOG.warn("Sync failed directory={} reason={}", directory, failure.getMessage());
             }
+        }
+    }
+
+    /**
+     * Writes the active segment's dirty pages. A failure counts as a failed fsync, because the next
+     * fsync may not report it. The lock keeps that fsync from succeeding first.
+     */
+    private void writeBack(Writeback writeback) {
+        lock.lock();
+        try {
+            if (closedError == null && !contents.segments().isEmpty()) {
+                writeback.write(contents.segments().last().path());
+            }
+        } catch (IOException e) {
+            StorageFaultException fault = StorageFaultException.of("writeback", directory, e);
+            watch.fail(services.disk().syncFailed(fault).indefinite());
+        } finally {
+            lock.unlock();
         }
     }
 

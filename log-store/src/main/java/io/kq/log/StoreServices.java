@@ -17,6 +17,7 @@ import io.kq.runtime.Clock;
 import io.kq.runtime.Durations;
 import io.kq.runtime.heap.HeapLimit;
 import io.kq.runtime.heap.MemoryPlan;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
@@ -71,7 +72,11 @@ record StoreServices(
                         preallocationRoom,
                         parts.loops().background(),
                         parts.clock()),
-                new WriteBehind(parts.loops().background(), parts.clock()),
+                new WriteBehind(
+                        // It needs the same native library as preallocation.
+                        tuning.preallocate() ? parts.files()::writeback : Optional::empty,
+                        parts.loops().background(),
+                        parts.clock()),
                 new Quarantine(parts.files()),
                 new OpenFiles(parts.files(), parts.config().openFilesMax()),
                 index,

@@ -210,6 +210,25 @@ class FailingDiskTest {
         }
     }
 
+    /** Linux reports a failed write to one caller, so the fsync itself would succeed. */
+    @Test
+    void nothingBecomesDurableAfterAFailedWriteback() {
+        try (TestStore test = new TestStore(directory, files)) {
+            PartitionLog log = test.open(LogConfig.defaults());
+            files.writebackFails = true;
+            for (int i = 0; i < 200; i++) {
+                log.append(Batches.of("x".repeat(1000)), 0, NOW);
+            }
+            CompletableFuture<Void> durable = log.whenDurable(200);
+            test.background.runDue();
+
+            assertThat(durable).isCompletedExceptionally();
+            assertThat(test.health()).isEqualTo(DiskHealth.FAILED);
+            refused(ErrorCode.STORAGE_FAULT, log::flush);
+            assertThat(log.durableEndOffset()).isZero();
+        }
+    }
+
     @Test
     void oneFsyncCompletesAllWaiters() {
         try (TestStore test = new TestStore(directory, files)) {

@@ -2,6 +2,7 @@ package io.kq.log;
 
 import io.kq.log.io.LogFile;
 import io.kq.log.io.LogFiles;
+import io.kq.log.io.Writeback;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ final class FailingLogFiles implements LogFiles {
     String writeError = FULL;
     boolean truncateFails;
     boolean forceFails;
+    boolean writebackFails;
     boolean readFails;
     Runnable beforeNextRead = () -> {};
     int forces;
@@ -44,6 +46,16 @@ final class FailingLogFiles implements LogFiles {
     @Override
     public LogFile openReadOnly(Path file) throws IOException {
         return disk.openReadOnly(file);
+    }
+
+    @Override
+    public Optional<Writeback> writeback() {
+        return Optional.of(
+                file -> {
+                    if (writebackFails) {
+                        throw new IOException(BROKEN);
+                    }
+                });
     }
 
     /** Run before a file is deleted. */

@@ -65,4 +65,9 @@ final class DiskLogFiles implements LogFiles {
     public Optional<BlockAllocator> blockAllocator(Path directory) {
         return Fallocate.in(directory);
     }
+
+    @Override
+    public Optional<Writeback> writeback() {
+        return SyncFileRange.find();
+    }
 }

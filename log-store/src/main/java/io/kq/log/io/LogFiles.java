@@ -42,6 +42,11 @@ public interface LogFiles {
         return Optional.empty();
     }
 
+    /** Returns a way to write dirty pages early, if the platform has one. Blocking. */
+    default Optional<Writeback> writeback() {
+        return Optional.empty();
+    }
+
     /** Deletes a file if it exists. */
     void delete(Path file) throws IOException;
 

@@ -7,6 +7,7 @@ import io.kq.runtime.ManualEventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WriteBehindTest {
@@ -14,11 +15,17 @@ class WriteBehindTest {
 
     private final ManualClock clock = new ManualClock();
     private final ManualEventLoop background = new ManualEventLoop(clock);
-    private final WriteBehind behind = new WriteBehind(background, clock);
+    private final WriteBehind behind =
+            new WriteBehind(() -> Optional.of(file -> {}), background, clock);
     private final List<String> synced = new ArrayList<>();
+    private final List<String> writtenBack = new ArrayList<>();
 
     private WriteBehind.Backlog log(String name) {
         return behind.backlog(
+                writeback -> {
+                    writtenBack.add(name);
+                    clock.advance(Duration.ofMillis(2));
+                },
                 () -> {
                     synced.add(name);
                     clock.advance(Duration.ofMillis(10));
@@ -35,12 +42,39 @@ class WriteBehindTest {
     void aLogIsSyncedOnceItHasAPiece() {
         WriteBehind.Backlog log = log("a");
         log.set(PIECE - 1);
+        assertThat(syncedAfter(0)).isEmpty();
         assertThat(syncedAfter(1000)).isEmpty();
 
         log.set(PIECE);
         log.set(PIECE + 1);
         assertThat(syncedAfter(0)).containsExactly("a");
         assertThat(syncedAfter(1000)).containsExactly("a");
+    }
+
+    @Test
+    void aSlowLogIsWrittenBackThreeTimesBetweenItsSyncs() {
+        WriteBehind.Backlog log = log("a");
+        for (int piece = 1; piece <= 2; piece++) {
+            for (long bytes = 0; bytes <= PIECE; bytes += 1 << 10) {
+                log.set(bytes);
+                syncedAfter(100);
+            }
+
+            assertThat(writtenBack).hasSize(3 * piece);
+            assertThat(synced).hasSize(piece);
+        }
+    }
+
+    @Test
+    void logsThatAreDueTogetherAreWrittenBackWithRestsInBetween() {
+        log("a").set(WriteBehind.WRITEBACK_BYTES);
+        log("b").set(WriteBehind.WRITEBACK_BYTES);
+
+        syncedAfter(0);
+        syncedAfter(5);
+        assertThat(writtenBack).containsExactly("a");
+        assertThat(syncedAfter(1)).isEmpty();
+        assertThat(writtenBack).containsExactly("a", "b");
     }
 
     @Test

@@ -10,7 +10,8 @@ public final class KernelKeys {
                     "true",
                     "Whether growing segments on ext4 are preallocated with `fallocate`: up to 8"
                             + " MiB ahead, or 1 GiB for a fast-growing segment, and 16 GiB per"
-                            + " data directory. Unused blocks count as used disk space.");
+                            + " data directory. Unused blocks count as used disk space."
+                            + " `false` also turns off early writeback with `sync_file_range`.");
 
     public static final ConfigKey<Boolean> LOG_DIRECT_READS =
             ConfigKey.of(
