@@ -173,7 +173,10 @@ final class LogSyncer {
      * fsync may not report it. The lock keeps that fsync from succeeding first.
      */
     private void writeBack(Writeback writeback) {
-        lock.lock();
+        // A sync that is queued or running does the same work, and requests may wait for it.
+        if (requested.get() || !lock.tryLock()) {
+            return;
+        }
         try {
             if (closedError == null && !contents.segments().isEmpty()) {
                 writeback.write(contents.segments().last().path());

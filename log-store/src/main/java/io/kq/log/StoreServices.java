@@ -74,7 +74,9 @@ record StoreServices(
                         parts.clock()),
                 new WriteBehind(
                         // It needs the same native library as preallocation.
-                        tuning.preallocate() ? parts.files()::writeback : Optional::empty,
+                        tuning.preallocate()
+                                ? () -> parts.files().writeback(layout.root())
+                                : Optional::empty,
                         parts.loops().background(),
                         parts.clock()),
                 new Quarantine(parts.files()),

@@ -219,8 +219,9 @@ class FailingDiskTest {
             for (int i = 0; i < 200; i++) {
                 log.append(Batches.of("x".repeat(1000)), 0, NOW);
             }
-            CompletableFuture<Void> durable = log.whenDurable(200);
             test.background.runDue();
+            CompletableFuture<Void> durable = log.whenDurable(200);
+            test.flusher.runDue();
 
             assertThat(durable).isCompletedExceptionally();
             assertThat(test.health()).isEqualTo(DiskHealth.FAILED);

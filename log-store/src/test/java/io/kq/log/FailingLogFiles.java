@@ -49,7 +49,7 @@ final class FailingLogFiles implements LogFiles {
     }
 
     @Override
-    public Optional<Writeback> writeback() {
+    public Optional<Writeback> writeback(Path directory) {
         return Optional.of(
                 file -> {
                     if (writebackFails) {

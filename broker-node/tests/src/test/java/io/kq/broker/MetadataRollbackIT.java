@@ -375,8 +375,8 @@ class MetadataRollbackIT {
     }
 
     /**
-     * Waits for a backup of the current metadata. The next backup is not enough: it may have been
-     * begun at the start, with the same metadata as the snapshots.
+     * Waits until the backups' position has the current metadata. The next backup is not enough: it
+     * may have been begun at the start, with the same metadata as the snapshots.
      */
     private void awaitMetadataBackup() {
         cluster.awaitApplied();

@@ -60,13 +60,13 @@ public final class WriteBehind {
     }
 
     /** For one log. Both of its actions block, and deal with their own failures. */
-    public Backlog backlog(Consumer<Writeback> writeBack, Runnable sync) {
-        return new Backlog(writeBack, sync);
+    public Backlog backlog(Consumer<Writeback> write, Runnable sync) {
+        return new Backlog(write, sync);
     }
 
     /** What one log has that is not on the disk. */
     public final class Backlog {
-        private final Consumer<Writeback> writeBack;
+        private final Consumer<Writeback> write;
         private final Runnable sync;
         private final AtomicBoolean inLine = new AtomicBoolean();
         private volatile long bytes;
@@ -74,8 +74,8 @@ public final class WriteBehind {
         /** The part of {@link #bytes} that has been written back. */
         private volatile long writtenBytes;
 
-        private Backlog(Consumer<Writeback> writeBack, Runnable sync) {
-            this.writeBack = writeBack;
+        private Backlog(Consumer<Writeback> write, Runnable sync) {
+            this.write = write;
             this.sync = sync;
         }
 
@@ -125,7 +125,7 @@ public final class WriteBehind {
             first.sync.run();
         } else if (first.needsWriteback()) {
             first.writtenBytes = pieceBytes;
-            writeback.ifPresent(first.writeBack);
+            writeback.ifPresent(first.write);
         }
         first.inLine.set(false);
         background.schedule(rest(clock.nanoTime() - begunNanos, pieceBytes), this::next);

@@ -67,7 +67,7 @@ final class DiskLogFiles implements LogFiles {
     }
 
     @Override
-    public Optional<Writeback> writeback() {
-        return SyncFileRange.find();
+    public Optional<Writeback> writeback(Path directory) {
+        return SyncFileRange.in(directory);
     }
 }

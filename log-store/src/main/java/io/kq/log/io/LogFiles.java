@@ -42,8 +42,8 @@ public interface LogFiles {
         return Optional.empty();
     }
 
-    /** Returns a way to write dirty pages early, if the platform has one. Blocking. */
-    default Optional<Writeback> writeback() {
+    /** Returns a way to write dirty pages early, if {@code directory} has one. Blocking. */
+    default Optional<Writeback> writeback(Path directory) {
         return Optional.empty();
     }
 

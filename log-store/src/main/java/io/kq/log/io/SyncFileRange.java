@@ -1,11 +1,11 @@
 package io.kq.log.io;
 
-import com.sun.jna.Native;
+import com.sun.jna.LastErrorException;
 import com.sun.jna.Platform;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,25 +18,42 @@ final class SyncFileRange implements Writeback {
     /** SYNC_FILE_RANGE_WAIT_BEFORE, _WRITE and _WAIT_AFTER. The wait lets callers set a pace. */
     private static final int WRITE_AND_WAIT = 1 | 2 | 4;
 
-    /** EPERM, EINVAL, ENOSYS and EOPNOTSUPP: a sandbox or file system has refused the call. */
-    private static final Set<Integer> UNSUPPORTED = Set.of(1, 22, 38, 95);
+    private static final int EBADF = 9;
 
     private static final Logger LOG = LoggerFactory.getLogger(SyncFileRange.class);
 
     private SyncFileRange() {}
 
-    /** Blocks while it loads native code. */
-    static Optional<Writeback> find() {
+    /**
+     * Empty unless {@code directory} is on ext4: closing a descriptor can make XFS free its own
+     * preallocation. Blocks while it loads native code.
+     */
+    static Optional<Writeback> in(Path directory) {
         try {
-            if (!Platform.isLinux() || !Platform.is64Bit()) {
+            if (!Files.getFileStore(directory).type().equals("ext4") || !Platform.is64Bit()) {
                 return Optional.empty();
             }
-            CLibrary.link(Libc.class);
-            return Optional.of(new SyncFileRange());
+            return Optional.of(link());
         } catch (IOException e) {
-            LOG.info("Segments are not written back early cause={}", e.toString());
+            LOG.info(
+                    "Segments are not written back early directory={} cause={}",
+                    directory,
+                    e.toString());
             return Optional.empty();
         }
+    }
+
+    /** Tries the call, which a sandbox may refuse. Every later error is then a failed write. */
+    static Writeback link() throws IOException {
+        CLibrary.link(Libc.class);
+        try {
+            Libc.sync_file_range(-1, 0, 0, WRITE_AND_WAIT);
+        } catch (LastErrorException e) {
+            if (e.getErrorCode() != EBADF) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+        return new SyncFileRange();
     }
 
     @Override
@@ -46,12 +63,9 @@ final class SyncFileRange implements Writeback {
             return;
         }
         try {
-            if (Libc.sync_file_range(descriptor, 0, 0, WRITE_AND_WAIT) != 0) {
-                int errno = Native.getLastError();
-                if (!UNSUPPORTED.contains(errno)) {
-                    throw new IOException("sync_file_range failed with errno " + errno);
-                }
-            }
+            Libc.sync_file_range(descriptor, 0, 0, WRITE_AND_WAIT);
+        } catch (LastErrorException e) {
+            throw new IOException(e.getMessage(), e);
         } finally {
             Libc.close(descriptor);
         }
@@ -61,7 +75,8 @@ final class SyncFileRange implements Writeback {
         static native int open(String path, int flags);
 
         /** A length of 0 reaches to the end of the file. */
-        static native int sync_file_range(int descriptor, long offset, long length, int flags);
+        static native int sync_file_range(int descriptor, long offset, long length, int flags)
+                throws LastErrorException;
 
         static native int close(int descriptor);
     }

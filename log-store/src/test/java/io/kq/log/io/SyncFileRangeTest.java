@@ -18,11 +18,10 @@ class SyncFileRangeTest {
 
     @TempDir Path directory;
 
-    private final Writeback writeback = SyncFileRange.find().orElseThrow();
-
     @Test
     void changesNoFileAndCreatesNone() throws IOException {
         Path file = Files.writeString(directory.resolve("segment"), "records");
+        Writeback writeback = SyncFileRange.link();
 
         writeback.write(file);
         writeback.write(directory.resolve("deleted"));
@@ -33,9 +32,11 @@ class SyncFileRangeTest {
 
     /** The manual page specifies ESPIPE, which is 29, for a character device. */
     @Test
-    void reportsTheKernelsError() {
+    void reportsTheKernelsError() throws IOException {
+        Writeback writeback = SyncFileRange.link();
+
         assertThatIOException()
                 .isThrownBy(() -> writeback.write(Path.of("/dev/null")))
-                .withMessageContaining("errno 29");
+                .withMessageContaining("[29]");
     }
 }
