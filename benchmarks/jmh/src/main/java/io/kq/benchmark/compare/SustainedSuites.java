@@ -101,8 +101,7 @@ final class SustainedSuites {
                 .overheadSeconds(12)
                 .row("commit", label + "commitSync, p99", Unit.MILLISECONDS)
                 .row("transaction", label + "transaction, p99", Unit.MILLISECONDS)
-                .row("produce", label + "small write, p99", Unit.MILLISECONDS)
-                .row("rate", label + "achieved", Unit.MEBIBYTES_PER_SECOND);
+                .row("produce", label + "small write, p99", Unit.MILLISECONDS);
     }
 
     static Suite sickDisks() {
