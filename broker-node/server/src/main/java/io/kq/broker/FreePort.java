@@ -1,25 +1,40 @@
 package io.kq.broker;
 
 import io.kq.broker.config.HostPort;
+import io.kq.broker.feature.StopSequence;
+import io.kq.broker.feature.StopSequence.Stage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 
 /** Finds a free port for a listener that must know its own before it opens it. */
 final class FreePort {
 
     private FreePort() {}
 
-    /** The same address; port 0 replaced by one that nothing listens on at this moment. */
-    static HostPort choose(HostPort listener) {
+    /**
+     * The same address, with port 0 replaced by a free port. Until the node stops, a socket that is
+     * bound but does not listen keeps the kernel from assigning that port again, for example to
+     * another listener of this node. Only Linux lets the listener share it with that socket, so
+     * elsewhere the port is merely free now.
+     */
+    static HostPort reserve(HostPort listener, StopSequence stop) {
         if (listener.port() != 0) {
             return listener;
         }
-        try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(InetAddress.getByName(listener.host()), 0));
-            return listener.withPort(probe.getLocalPort());
+        Socket holder = new Socket();
+        stop.add(Stage.REST, "reserved port", holder);
+        try {
+            holder.bind(new InetSocketAddress(InetAddress.getByName(listener.host()), 0));
+            // After the bind, which could otherwise share the port of another holder.
+            holder.setReuseAddress(true);
+            HostPort reserved = listener.withPort(holder.getLocalPort());
+            if (!System.getProperty("os.name").equals("Linux")) {
+                holder.close();
+            }
+            return reserved;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -103,7 +103,7 @@ record NodeBootstrap(
         EventLoop control = EventLoop.start("kq-node", environment.faults());
         stop.add(Stage.LOOPS, "control loop", control);
 
-        HostPort raftListener = FreePort.choose(config.listeners().metadata());
+        HostPort raftListener = FreePort.reserve(config.listeners().metadata(), stop);
         if (mayVote(config, onDisk)) {
             // Opened by Ratis, after it has written a log, and with a wall of text if it is taken.
             new Listener(RAFT_LISTENER, raftListener).requireFree();
