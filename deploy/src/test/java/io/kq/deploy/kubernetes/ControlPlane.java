@@ -7,9 +7,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.kq.protocol.rpc.tls.TlsCredentials;
 import io.kq.protocol.rpc.tls.TlsFiles;
+import io.kq.runtime.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -51,7 +50,7 @@ final class ControlPlane implements AutoCloseable {
     ControlPlane(Path programs, Path directory) throws IOException {
         this.programs = programs;
         this.directory = directory;
-        this.port = freePort();
+        this.port = FreePorts.next();
     }
 
     /** A path that {@code k8s/test.sh} passes to the suites. */
@@ -60,8 +59,8 @@ final class ControlPlane implements AutoCloseable {
     }
 
     void start() throws IOException, GeneralSecurityException {
-        String etcd = "http://127.0.0.1:" + freePort();
-        String peer = "http://127.0.0.1:" + freePort();
+        String etcd = "http://127.0.0.1:" + FreePorts.next();
+        String peer = "http://127.0.0.1:" + FreePorts.next();
         run(
                 "etcd",
                 "--data-dir=" + directory.resolve("etcd"),
@@ -190,12 +189,6 @@ final class ControlPlane implements AutoCloseable {
 
     private boolean exists(String name) {
         return Files.exists(file(name));
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @Override

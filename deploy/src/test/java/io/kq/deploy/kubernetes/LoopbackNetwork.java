@@ -1,5 +1,6 @@
 package io.kq.deploy.kubernetes;
 
+import io.kq.runtime.FreePorts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -28,11 +29,7 @@ final class LoopbackNetwork {
     LoopbackNetwork(String namespace, Path directory) throws IOException {
         this.namespace = namespace;
         for (String port : List.of(":9092", ":9093", ":9094", ":9096", ":8080", ":8081")) {
-            String free;
-            do {
-                free = ":" + ControlPlane.freePort();
-            } while (ports.containsValue(free));
-            ports.put(port, free);
+            ports.put(port, ":" + FreePorts.next());
         }
         StringBuilder lines = new StringBuilder("127.0.0.1 localhost ");
         lines.append(InetAddress.getLocalHost().getHostName()).append('\n');

@@ -14,6 +14,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.Collector;
 import io.kq.protocol.rpc.RejectionCodec;
+import io.kq.runtime.FreePorts;
 import io.kq.runtime.TcpProxy;
 import io.kq.v1.FetchData;
 import io.kq.v1.FetchRequest;
@@ -31,7 +32,6 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -156,7 +156,8 @@ class TunedTransportIT {
 
     @Test
     void portThatNobodyListensOnIsUnreachableAndDefinite() throws IOException {
-        ManagedChannel channel = opened(TunedTransport.channel("127.0.0.1", freePort(), loops));
+        ManagedChannel channel =
+                opened(TunedTransport.channel("127.0.0.1", FreePorts.next(), loops));
 
         RejectedException refusal = listOffsets(channel);
 
@@ -256,12 +257,6 @@ class TunedTransportIT {
 
     private static FetchRequest fetchRequest(long credit) {
         return FetchRequest.newBuilder().setCreditBytes(credit).build();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     /** Answers a produce with nothing and a fetch with as many bytes as it grants. */
