@@ -223,7 +223,9 @@ class RaftPortGuardIT {
         StreamObserver<AppendEntriesRequestProto> stream = leader.appendEntries(outcome);
         stream.onNext(request);
         assertThat(outcome.reply.get(30, TimeUnit.SECONDS).getServerReply().getSuccess()).isTrue();
+        // Ratis can respond before the guard has finished with the append. The stream ends later.
         stream.onCompleted();
+        assertThat(outcome.end.get(30, TimeUnit.SECONDS).isOk()).isTrue();
     }
 
     private List<Integer> voterIds() {
