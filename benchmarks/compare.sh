@@ -51,7 +51,7 @@
 #   Suite            Beside Kafka  Measures                                                    Rounds      Default size
 #   sustained        yes           100-byte records, with a consumer and retention running     3 of 300 s
 #   sustained-single yes           the same on one node with one replica                       3 of 300 s
-#   latency-curve    yes           p99 at rising rates, and a plot                             3 of 60 s   96000 records/s
+#   latency-curve    yes           p99 at rising rates, and a plot                             3 of 40 s   96000 records/s
 #   volumes *        yes           small requests beside bulk writes, and an uncached backlog  3 of 70 s
 #   sick-disks *     yes           small requests while one volume hangs or is slow            3 of 40 s
 #   scale-out *      no            synced writes to 3, 6 or 9 brokers                          3 of 60 s   3 brokers

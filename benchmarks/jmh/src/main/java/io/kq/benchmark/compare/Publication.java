@@ -31,7 +31,7 @@ record Publication(SuiteTable table, int seconds, int minutes) {
                         60,
                         SustainedSuites.throughput(),
                         SustainedSuites.singleNodeThroughput()),
-                of("latency-curve", "Latency against the offered rate", 60, 120),
+                of("latency-curve", "Latency against the offered rate", 40, 90),
                 of("volumes", "Limited volumes", 70, 45),
                 of("sick-disks", "A hung or slow volume", 40, 55),
                 of(
