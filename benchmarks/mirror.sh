@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares a mirror with MirrorMaker 2, from one Kafka broker to one kq node on loopback, in about three minutes.
+# Compares a mirror with MirrorMaker 2, from one Kafka broker to one kq node on loopback, in about five minutes.
 # docs/measurements/benchmarks.md describes the figures.
 #
 #   benchmarks/mirror.sh [--quick] [backlog] [lag] [promotion]      (default: all three)

@@ -5,7 +5,7 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 
 /** Times the pause of writes in a fenced promotion, with and without a large schema registry. */
 public record FencedPause(String kafka, Topics source, Topics target, KqMirror mirror) {
-    private static final int ROUNDS = Example.IS_QUICK ? 1 : 3;
+    private static final int ROUNDS = Example.IS_QUICK ? 1 : 5;
     private static final int SUBJECTS = Example.IS_QUICK ? 120 : 1_000;
     private static final long POLL_MILLIS = 10;
 

@@ -22,7 +22,7 @@ public record MirrorBenchmark(Topics source, Topics target, KqMirror mirror) {
 
     static final Duration ROUND_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final int ROUNDS = Example.IS_QUICK ? 1 : 3;
+    private static final int ROUNDS = Example.IS_QUICK ? 1 : 5;
     private static final String WIDE_TOPIC = "wide";
     private static final int WIDE_PARTITIONS = 1_000;
     private static final Map<String, Integer> COMPARED_TOPICS =
