@@ -110,11 +110,11 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
     private void addSuite(SuiteTable suite, Path benchmarks, Map<Path, String> files)
             throws IOException {
         Results results = suite.validity().valid(Results.read(resultsFile(suite)));
-        String heading = "\n### " + suite.title() + "\n\n";
         if (results.runs().isEmpty()) {
-            embed(heading + NO_SAMPLES + "\n", benchmarks, ": " + suite.name(), files);
+            embed("", benchmarks, ": " + suite.name(), files);
             return;
         }
+        String heading = "\n### " + suite.title() + "\n\n";
         String table =
                 suite.besideKafka()
                         ? Tables.full(suite.rows(), results, "Kafka")
