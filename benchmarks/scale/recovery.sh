@@ -131,5 +131,8 @@ measure() { # measure SIZE
   rm -rf "$work/data"
 }
 
-for size in "${sizes[@]}"; do measure "$size"; done
-store_results "up to $BROKERS_PER_JVM brokers per JVM, ${node_settings[*]}"
+# Stored after each size, so that one that is too large for the machine does not lose the others.
+for size in "${sizes[@]}"; do
+  measure "$size"
+  store_results "up to $BROKERS_PER_JVM brokers per JVM, ${node_settings[*]}"
+done
