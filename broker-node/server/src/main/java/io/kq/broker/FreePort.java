@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketException;
 
 /** Finds a free port for a listener that must know its own before it opens it. */
 final class FreePort {
@@ -17,8 +20,8 @@ final class FreePort {
     /**
      * The same address, with port 0 replaced by a free port. Until the node stops, a socket that is
      * bound but does not listen keeps the kernel from assigning that port again, for example to
-     * another listener of this node. Only Linux lets the listener share it with that socket, so
-     * elsewhere the port is merely free now.
+     * another listener of this node. Linux lets the listener share it with that socket. Where a
+     * kernel does not, the port is merely free now.
      */
     static HostPort reserve(HostPort listener, StopSequence stop) {
         if (listener.port() != 0) {
@@ -31,12 +34,21 @@ final class FreePort {
             // After the bind, which could otherwise share the port of another holder.
             holder.setReuseAddress(true);
             HostPort reserved = listener.withPort(holder.getLocalPort());
-            if (!System.getProperty("os.name").equals("Linux")) {
+            if (!canListenOn(holder.getLocalSocketAddress())) {
                 holder.close();
             }
             return reserved;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static boolean canListenOn(SocketAddress address) throws IOException {
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(address);
+            return true;
+        } catch (SocketException e) {
+            return false;
         }
     }
 }
