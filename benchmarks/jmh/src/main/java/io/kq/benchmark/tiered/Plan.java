@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * The sizes of a run. All tiered rounds together must fit into the 12 GB of the test server.
  *
- * @param roundsMax measured rounds of each variant, if the time allows
+ * @param rounds the measured rounds of each variant
  * @param segmentBytes of the topics with a history, which determines their size
  * @param readBytes of one remote read. It exceeds a node's cache, so no round finds cached records.
  * @param producedRecords in one round
@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 record Plan(
         int warmUpRounds,
-        int roundsMax,
+        int rounds,
         long segmentBytes,
         long readBytes,
         long producedRecords,

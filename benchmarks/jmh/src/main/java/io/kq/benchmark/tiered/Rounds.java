@@ -16,15 +16,12 @@ import java.util.stream.Stream;
 /** Runs the variants of a measurement in turn, so that a drift of the machine affects all alike. */
 record Rounds(Cluster cluster, Machine machine, Plan plan, Log log) {
 
-    private static final int ROUNDS_MIN = 3;
-
     record Variant(String name, Load load) {}
 
     /**
      * Returns a series for each variant.
      *
-     * @param end since the start of the run. After three measured rounds, no round starts that
-     *     would end later.
+     * @param end the planned end, since the start of the run. It limits only the warm-up.
      */
     List<Series> alternate(Duration end, Variant... variants) throws Exception {
         // On a slow machine, the warm-up leaves most of the time to the measured rounds.
@@ -36,14 +33,9 @@ record Rounds(Cluster cluster, Machine machine, Plan plan, Log log) {
         }
         List<Series> series =
                 Stream.of(variants).map(one -> new Series(one.name(), new ArrayList<>())).toList();
-        for (int number = 1; number <= plan.roundsMax(); number++) {
-            Duration start = log.elapsed();
+        for (int number = 1; number <= plan.rounds(); number++) {
             for (int i = 0; i < variants.length; i++) {
                 series.get(i).rounds().add(run(variants[i], number));
-            }
-            Duration now = log.elapsed();
-            if (number >= ROUNDS_MIN && now.plus(now.minus(start)).compareTo(end) > 0) {
-                break;
             }
         }
         return series;

@@ -155,7 +155,7 @@ public final class TieredBenchmark {
 
     private Series heap(String variant) throws IOException, InterruptedException {
         List<Map<String, Double>> samples = new ArrayList<>();
-        for (int i = 0; i < plan.roundsMax(); i++) {
+        for (int i = 0; i < plan.rounds(); i++) {
             samples.add(Map.of("heap", rounds.cluster().liveHeapBytes(0) / (double) (1 << 20)));
         }
         return new Series(variant, samples);
