@@ -77,11 +77,9 @@ report() { # report PART: replaces what follows its marker in the document
 if [[ $builds ]]; then build; fi
 failed=()
 for part in "${parts[@]}"; do
-  if [[ $measures ]] && ! "$scripts/$part.sh" ${quick:+"$quick"}; then
-    failed+=("$part")
-  elif [[ ! $quick && -f $root/benchmarks/results/scale-$part.txt ]]; then
-    report "$part"
-  fi
+  if [[ $measures ]] && ! "$scripts/$part.sh" ${quick:+"$quick"}; then failed+=("$part"); fi
+  # A part that fails can have stored its smaller sizes.
+  if [[ ! $quick && -f $root/benchmarks/results/scale-$part.txt ]]; then report "$part"; fi
 done
 if ((${#failed[@]} > 0)); then
   printf 'error: these parts failed: %s\n  next: see their errors above\n' "${failed[*]}" >&2
