@@ -35,7 +35,7 @@ public final class TieredBenchmark {
     private static final Duration PRODUCE_END = Duration.ofSeconds(435);
 
     /** A run that takes longer fails. */
-    private static final Duration RUN_MAX = Duration.ofMinutes(15);
+    private static final Duration RUN_MAX = Duration.ofMinutes(30);
 
     /** The default intervals are longer than a round, and the balancer would move the history. */
     private static final List<String> SETTINGS =

@@ -93,8 +93,8 @@ public final class Tables {
         List<Outcome> outcomes = results.outcomes(rows);
         long missing =
                 rows.size() - outcomes.stream().filter(one -> one.ratio(KQ).isPresent()).count();
-        String ofAll = " of all " + rows.size() + " rows";
-        return missing == 0 ? "" : " There is no ratio for " + missing + ofAll + ".";
+        String whole = " The whole comparison has " + rows.size() + " rows";
+        return missing == 0 ? "" : whole + ", " + missing + " without valid samples.";
     }
 
     private static String runs(Results results) {
