@@ -62,10 +62,21 @@ class ReadmeClaimsTest {
         "a lost machine within about four, Write gap if the leader freezes, 4.5"
     })
     void failoversAreAsFastAsClaimed(String claim, String title, double secondsMax) {
-        String median = row(title).kq().split(" ", -1)[0];
-
         assertThat(readme).contains(claim);
-        assertThat(Double.parseDouble(median)).isLessThan(secondsMax);
+        assertThat(median(row(title).kq())).isLessThan(secondsMax);
+    }
+
+    @Test
+    void longRunsAreAsClaimed() {
+        String rate =
+                row("One node, one replica: 100-byte records with a consumer and retention").kq();
+        String p99 = row("End-to-end latency at 8000 records/s, p99").kq();
+
+        assertThat(readme).contains("over 2 million small records a second");
+        assertThat(rate).contains(" k (");
+        assertThat(median(rate)).isGreaterThan(2_000);
+        assertThat(readme).contains("a p99 under 10 ms at 8,000 records/s");
+        assertThat(median(p99)).isLessThan(10);
     }
 
     @Test
@@ -107,6 +118,10 @@ class ReadmeClaimsTest {
                         .matcher(Files.readString(ROOT.resolve("benchmarks/results/" + file)));
         assertThat(ratio.find()).as(file).isTrue();
         return Double.parseDouble(ratio.group(1));
+    }
+
+    private static double median(String cell) {
+        return Double.parseDouble(cell.split(" ", -1)[0]);
     }
 
     private Line row(String title) {
