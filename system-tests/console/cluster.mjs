@@ -53,7 +53,7 @@ export async function tell() {
   const wait = (seconds) => new Promise((resolve) => { setTimeout(resolve, seconds * 1000); });
   const start = (...args) => spawn(process.env.KQ, args, { stdio: "ignore" });
   const bill = () => start("consume", "--topic", "orders", "--group", "billing");
-  const orders = start("perf", "produce", "--topic", "orders", "--num-records", "100000", "--record-size", "300", "--throughput", "250");
+  const orders = start("perf", "produce", "--topic", "orders", "--num-records", "2000000", "--record-size", "300", "--throughput", "5000");
   let billing = bill();
   await wait(70);
   billing.kill();
