@@ -2,7 +2,7 @@
 # docs/deploy/containers.md describes how to run it. deploy/image.sh builds a smaller one without Docker.
 
 # The distribution has the native libraries of amd64 and arm64, so one build serves both.
-FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-17 AS build
+FROM --platform=$BUILDPLATFORM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 # -Dfast skips the class archives, which fit only the Java that builds them. sbom.skip=false adds the bill of materials.

@@ -1,6 +1,6 @@
 @echo off
 rem kq from a source checkout on Windows: builds itself when there is no build or the sources are newer than it, then
-rem runs that build's bin\kq.bat. Needs a JDK (17 or newer) and Maven (3.8 or newer).
+rem runs that build's bin\kq.bat. Needs a JDK (25 or newer) and Maven (3.10 or newer).
 setlocal EnableExtensions DisableDelayedExpansion
 set "_KQ_ROOT=%~dp0"
 set "_KQ_JAVA=java.exe"
@@ -17,6 +17,6 @@ set /p _KQ_DIST=<"%_KQ_ROOT%deploy\target\dist.name"
 exit /b %ERRORLEVEL%
 
 :no_jdk
->&2 echo error: building kq needs a JDK, 17 or newer.
+>&2 echo error: building kq needs a JDK, 25 or newer.
 >&2 echo   next: install one and set JAVA_HOME
 exit /b 1

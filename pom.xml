@@ -31,55 +31,58 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The client libraries run in applications' own JVMs, where released programs must keep working. -->
+    <client.release>17</client.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Same bytes from the same commit, whenever and wherever it is built. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <grpc.version>1.85.1</grpc.version>
-    <grpc-stubs.version>1.83.0</grpc-stubs.version>
-    <jackson.version>2.22.3</jackson.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <grpc.version>1.86.0</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jackson3.version>3.3.1</jackson3.version>
     <jmh.version>1.37</jmh.version>
-    <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <jose4j.version>0.9.6</jose4j.version>
-    <kafka.version>4.3.1</kafka.version>
-    <!-- The node's message classes. Tests use kafka.version, the newest whose own tests are published. -->
-    <kafka-messages.version>4.4.0</kafka-messages.version>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
-    <logback.version>1.5.38</logback.version>
-    <lz4.version>1.14.1</lz4.version>
-    <netty.version>4.2.21.Final</netty.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <jose4j.version>0.9.7</jose4j.version>
+    <kafka.version>4.4.0</kafka.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <logback.version>1.6.10</logback.version>
+    <lz4.version>1.17.1</lz4.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
-    <re2j.version>1.8</re2j.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
-    <jna.version>5.18.1</jna.version>
-    <sqlite.version>3.53.4.0</sqlite.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <ratis.version>3.3.1</ratis.version>
+    <re2j.version>1.9</re2j.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
+    <jna.version>5.19.1</jna.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <wire.version>7.2.2</wire.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
 
-    <lint.options>all,-processing,-requires-automatic,-classfile</lint.options>
+    <lint.options>all,-processing,-requires-automatic,-classfile${lint.exemptions}</lint.options>
+    <lint.exemptions/>
     <fast>false</fast>
+    <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->
+    <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
     <test.jvm.options/>
     <test.timeout>15m</test.timeout>
     <junit.properties>${maven.multiModuleProjectDirectory}/.mvn/junit.properties</junit.properties>
@@ -149,7 +152,10 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-client</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-proto</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>
-      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-api</artifactId><version>${ratis.version}</version></dependency>
+      <!-- Only an implementation of that API, so it need not have the same patch version. -->
+      <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.3.0</version>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose-jwt.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus-oidc.version}</version></dependency>
@@ -179,12 +185,12 @@
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
 
       <!-- Convergence: where two libraries ask for different versions, the newer one is named here. -->
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-android</version></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-android</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>${error-prone.version}</version></dependency>
-      <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>3.18.2</version></dependency>
-      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.1.21</version></dependency>
-      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.12.1</version></dependency>
-      <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.63.1</version></dependency>
+      <dependency><groupId>com.squareup.okio</groupId><artifactId>okio-jvm</artifactId><version>3.19.0</version></dependency>
+      <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>2.5.0</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>
+      <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId><version>2.85.0</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -197,24 +203,25 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.22.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <!-- With exportAntProperties, 3.2.0 prints a warning for each Maven property. -->
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
         </plugin>
         <plugin>
-          <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>3.10.2</version>
+          <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId><version>5.1.14</version>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
           <configuration>
             <java>
               <includes><include>src/main/java/**/*.java</include><include>src/test/java/**/*.java</include></includes>
@@ -227,7 +234,7 @@
     </pluginManagement>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -239,7 +246,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration>
           <includes><include>**/*Test</include></includes>
           <excludedGroups>${excluded.tags}</excludedGroups>
@@ -253,11 +260,11 @@
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <!-- Unit tests and simulations run on one thread; a concurrent collector only adds work. -->
-          <argLine>${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${unit.test.jit.level}</argLine>
+          <argLine>${test.jvm.access} ${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=${unit.test.jit.level}</argLine>
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.7.0</version>
         <!-- These wait, or other processes do their work, from which the optimizing compiler would only take the processors. -->
         <configuration>
           <includes><include>**/*IT</include></includes>
@@ -272,7 +279,7 @@
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
-          <argLine>${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</argLine>
+          <argLine>${test.jvm.access} ${test.jvm.options} -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:TieredStopAtLevel=1</argLine>
         </configuration>
         <executions>
           <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
@@ -291,15 +298,15 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.6.3</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId><version>3.8.0</version>
         <executions>
           <execution>
             <id>ground-rules</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireJavaVersion><version>[17,)</version><message>kq is built with JDK 17 or newer.</message></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireJavaVersion><version>[25,)</version><message>kq is built with JDK 25 or newer.</message></requireJavaVersion>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
                 <dependencyConvergence/>
               </rules>
             </configuration>
@@ -322,7 +329,8 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.0</version>
+            <!-- Later versions deprecate bsh-property, and no other goal reads the memory. -->
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
             <executions>
               <execution>
                 <!-- Surefire can scale only by cores. Modules are built in parallel too, so each gets a test JVM for every four cores
@@ -404,11 +412,11 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.5.0</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
           </plugin>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.11.2</version>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-javadoc-plugin</artifactId><version>3.12.0</version>
             <configuration>
               <!-- What applications use. A module with none of it gets no Javadoc. -->
               <sourceFileIncludes>
@@ -460,23 +468,17 @@
       </properties>
     </profile>
     <profile>
-      <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->
-      <id>java-24</id>
-      <activation><jdk>[24,)</jdk></activation>
-      <properties><test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.options></properties>
-    </profile>
-    <profile>
       <!-- Adds deploy/src/main/dist/lib/jvm/java-26. -->
       <id>java-26</id>
       <activation><jdk>[26,)</jdk></activation>
       <properties>
-        <test.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED</test.jvm.options>
+        <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --enable-final-field-mutation=ALL-UNNAMED</test.jvm.access>
       </properties>
     </profile>
     <profile>
-      <!-- `mvn -Dchecks clean test-compile`: formatting and static analysis, in their newest versions that run on JDK 17. -->
+      <!-- `mvn -Dchecks clean test-compile`: formatting and static analysis. -->
       <id>static-checks</id>
-      <activation><property><name>checks</name></property><jdk>[17,18)</jdk></activation>
+      <activation><property><name>checks</name></property></activation>
       <build>
         <plugins>
           <plugin>

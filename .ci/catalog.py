@@ -73,7 +73,6 @@ SCRIPTS = {
     "fuzzing": ("all", ".ci/in-copy log-store/fuzz.sh 1"),
     "kubernetes": ("all", ".ci/in-copy deploy/k8s/test.sh"),
     "kafka-conformance": ("all", ".ci/in-copy mvn -B -ntp -Pkafka-conformance -pl :kq-kafka-conformance -am verify"),
-    "java-25": ("all", ".ci/in-copy --java-25 mvn -B -ntp -Pheavy verify"),
 }
 
 # These leave a class archive for the other jobs of their modules. Each is short and loads many classes.

@@ -131,7 +131,7 @@ final class CheckoutBuild {
         if (Stream.of(System.getenv("PATH").replace("\"", "").split(File.pathSeparator))
                 .noneMatch(directory -> new File(directory, maven).isFile())) {
             refuse(
-                    "building kq needs Maven (mvn), 3.8 or newer; it is not on the PATH.",
+                    "building kq needs Maven (mvn), 3.10 or newer; it is not on the PATH.",
                     "install it, and add its bin directory to the PATH");
         }
         List<String> line = new ArrayList<>(WINDOWS ? List.of("cmd.exe", "/d", "/c") : List.of());

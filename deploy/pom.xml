@@ -9,8 +9,6 @@
   <description>The distribution: one directory to unpack and run. See docs/reference/distribution.md.</description>
 
   <properties>
-    <!-- The version that kq-mirror is compiled against, instead of the one that the parent sets for tests. -->
-    <kafka.version>${kafka-messages.version}</kafka.version>
     <dist.name>kq-${project.version}</dist.name>
     <!-- The archives and their checksums: not for ./kq, which only wants to run. -->
     <dist.skip>${fast}</dist.skip>

@@ -42,10 +42,10 @@ if [[ $1 == EffectivelyOnce && ! -d $root/examples/target/lib ]]; then
     refuse "the examples could not be built" "mvn -Dmaven.test.skip -Dfast -pl examples -am package"
 elif [[ ! $classes/io/kq/examples/$1.class -nt $sources/$1.java ]]; then
   mkdir -p "$classes"
-  "$kq_java_home/bin/javac" --release 17 -encoding UTF-8 -proc:none -cp "$class_path" -d "$classes" "$sources"/*.java >&2 ||
+  "$kq_java_home/bin/javac" --release 25 -encoding UTF-8 -proc:none -cp "$class_path" -d "$classes" "$sources"/*.java >&2 ||
     refuse "the examples could not be compiled" "correct the errors above, or set KQ_JAVA_HOME to a JDK"
 fi
-options=(-Dfile.encoding=UTF-8 -XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # as kq's own commands: it takes seconds
-if ((kq_major >= 24)); then options+=("@$home/lib/jvm/java-24"); fi # the file of kq's own commands
+options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC) # as kq's own commands: it takes seconds
+options+=("@$home/lib/jvm/java-24" "@$home/lib/jvm/cli-consume") # those with which the archive was linked
 if [[ -f $home/lib/cli.jsa ]]; then options+=("-XX:SharedArchiveFile=$home/lib/cli.jsa" -Xlog:disable); fi # its jars come first
 exec "$kq_java_home/bin/java" "${options[@]}" -cp "$class_path:$classes:$root/examples/target/lib/*" "io.kq.examples.$1" "${@:2}"

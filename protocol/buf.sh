@@ -11,7 +11,7 @@ refuse() {
 }
 
 if [ ! -x "$buf" ]; then
-  command -v npm >/dev/null || refuse "npm is not installed; buf comes from it" "apt-get install npm"
+  command -v npm >/dev/null || refuse "npm is not installed; buf comes from it" "install Node.js 26"
   mkdir -p "$home"
   npm install --silent --no-audit --no-fund --prefix "$home" "@bufbuild/buf@$version" >"$home/npm.log" 2>&1 ||
     refuse "buf $version could not be installed" "read $home/npm.log; is the npm registry within reach?"

@@ -5,6 +5,11 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>kq-protocol</artifactId>
   <name>kq protocol</name>
+  <properties>
+    <maven.compiler.release>${client.release}</maven.compiler.release>
+    <!-- protoc's output has both. Error Prone reports a fall-through in the other sources. -->
+    <lint.exemptions>,-serial,-fallthrough</lint.exemptions>
+  </properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
@@ -24,13 +29,13 @@
       <plugin>
         <groupId>io.github.ascopes</groupId><artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <binaryMavenPlugins>
-            <binaryMavenPlugin>
-              <groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc-stubs.version}</version>
+          <protoc>${protobuf.version}</protoc>
+          <plugins>
+            <plugin kind="binary-maven">
+              <groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version>
               <options>@generated=omit</options>
-            </binaryMavenPlugin>
-          </binaryMavenPlugins>
+            </plugin>
+          </plugins>
           <sourceDirectories><sourceDirectory>src/main/proto</sourceDirectory></sourceDirectories>
         </configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>

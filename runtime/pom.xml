@@ -5,6 +5,7 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>kq-runtime</artifactId>
   <name>kq runtime</name>
+  <properties><maven.compiler.release>${client.release}</maven.compiler.release></properties>
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>

@@ -5,6 +5,7 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.6.0</version></parent>
   <artifactId>kq-schema-formats</artifactId>
   <name>kq schema-formats</name>
+  <properties><maven.compiler.release>${client.release}</maven.compiler.release></properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
@@ -22,8 +23,11 @@
       </exclusions></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></dependency>
+    <!-- For the meta-schemas in its jar. Only tests run the validator, which needs the two libraries below. -->
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId>
-      <exclusions><exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>com.ethlo.time</groupId><artifactId>itu</artifactId><version>1.17.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>

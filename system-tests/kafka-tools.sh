@@ -5,7 +5,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-version=$(sed -n 's,.*<kafka-messages.version>\(.*\)</.*,\1,p' pom.xml)
+version=$(sed -n 's,.*<kafka.version>\(.*\)</.*,\1,p' pom.xml)
 class_path=$PWD/system-tests/target/kafka-tools-$version.classpath
 
 [[ ${NO_BUILD-}${SKIP_BUILD-} ]] || mvn -B -q -Dfast -DskipTests -pl deploy,system-tests -am package

@@ -11,7 +11,7 @@
   </properties>
   <dependencies>
     <!-- Optional, so that only the relocated classes reach the modules that depend on this one. -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-messages.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- kq's versions of the codecs: the parent excludes those that kafka-clients asks for. -->
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

@@ -5,6 +5,7 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>kq-client-schemas</artifactId>
   <name>kq client-schemas</name>
+  <properties><maven.compiler.release>${client.release}</maven.compiler.release></properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId></dependency>

@@ -6,6 +6,7 @@
   <artifactId>kq-client-shaded</artifactId>
   <name>kq client-shaded</name>
   <description>kq-client in one jar, with gRPC, Netty, protobuf and Guava relocated to io.kq.shaded.</description>
+  <properties><maven.compiler.release>${client.release}</maven.compiler.release></properties>
   <dependencies>
     <!-- Optional, so that only the relocated classes reach a project that depends on this one. -->
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId><optional>true</optional></dependency>

@@ -5,7 +5,10 @@
   <parent><groupId>io.kq</groupId><artifactId>kq-parent</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>kq-client</artifactId>
   <name>kq client</name>
-  <properties><unit.test.jit.level>1</unit.test.jit.level></properties>
+  <properties>
+    <maven.compiler.release>${client.release}</maven.compiler.release>
+    <unit.test.jit.level>1</unit.test.jit.level>
+  </properties>
   <dependencies>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>

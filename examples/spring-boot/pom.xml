@@ -6,7 +6,7 @@
   <version>0</version>
   <description>A Spring Boot application that is tested against kq-embedded. It is not part of kq's build; see run.sh.</description>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <kq.version>0.6.0</kq.version>
   </properties>
@@ -25,10 +25,10 @@
   <build>
     <directory>target/${spring-boot.version}</directory>
     <plugins>
-      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version></plugin>
+      <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+      <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration><failIfNoTests>true</failIfNoTests></configuration>
       </plugin>
     </plugins>
@@ -37,7 +37,7 @@
     <profile>
       <id>boot-4</id>
       <activation><activeByDefault>true</activeByDefault></activation>
-      <properties><spring-boot.version>4.2.0</spring-boot.version></properties>
+      <properties><spring-boot.version>4.2.1</spring-boot.version></properties>
       <dependencies>
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-kafka</artifactId></dependency>
       </dependencies>

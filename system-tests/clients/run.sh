@@ -194,8 +194,8 @@ stream_survives_a_leader_move() { # stream_survives_a_leader_move TOPIC CLIENT..
   wait "$reader" && same_per_key "$work/$1.sent" "$work/$1.read"
 }
 exercise_platformatic() { # exercise_platformatic NAME CODECS LOGINS
-  local client=("$tools/nodejs-24/bin/node" "$tools/node/platformatic_client.mjs")
-  installed from_npm && installed from_conda_forge "$tools/nodejs-24" node nodejs=24 || return
+  local client=(node "$tools/node/platformatic_client.mjs")
+  installed from_npm || return
   exercise "$@" "${client[@]}"
   use_plaintext_cluster
   check "a stream of $1 survives when one of its leaders moves" quietly stream_survives_a_leader_move "$1-moved" "${client[@]}"

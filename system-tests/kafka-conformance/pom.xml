@@ -8,6 +8,8 @@
   <description>Runs Kafka's own client integration tests against kq. Built only with the profile kafka-conformance.</description>
   <properties>
     <!-- The version that Kafka's tests are compiled against. -->
+    <!-- The release whose integration tests the list of known differences describes. -->
+    <kafka.version>4.3.1</kafka.version>
     <junit.version>5.13.1</junit.version>
     <!-- The tests mostly wait. -->
     <forkCount>2</forkCount>
@@ -46,7 +48,7 @@
           <dependenciesToScan><dependency>org.apache.kafka:kafka-clients-integration-tests</dependency></dependenciesToScan>
           <includes combine.self="override"><include>**/*Test</include><include>**/*IT</include></includes>
           <!-- A concurrent collector would take the processors from the nodes. -->
-          <argLine>${test.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g</argLine>
+          <argLine>${test.jvm.access} ${test.jvm.options} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xms1g</argLine>
           <!-- ShareConsumerTest takes a third of the time, so it must not start last. -->
           <runOrder>reversealphabetical</runOrder>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>

@@ -4,7 +4,7 @@
 #   system-tests/windows/run.sh [--no-build] [TEST_METHOD]...
 #
 # Needs x86-64 Linux, a JDK, Maven, micromamba and unshare. It installs Debian's Wine if there is none (as root), and
-# conda-forge's OpenJDK 17 for Windows under system-tests/target; OpenJDK 21 crashes in Wine 8. WINDOWS_JDK names another.
+# conda-forge's OpenJDK 25 for Windows under system-tests/target. WINDOWS_JDK names another.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 work=$PWD/system-tests/target/windows
@@ -22,7 +22,7 @@ fi
 jdk=${WINDOWS_JDK:-$work/openjdk/Library/lib/jvm}
 if [[ -z ${WINDOWS_JDK-} && ! -f $jdk/bin/java.exe ]]; then
   type -P micromamba >/dev/null || fail "micromamba is not on the PATH" "install it, or set WINDOWS_JDK"
-  micromamba create --yes --quiet --prefix "$work/openjdk" --platform win-64 --override-channels --channel conda-forge openjdk=17
+  micromamba create --yes --quiet --prefix "$work/openjdk" --platform win-64 --override-channels --channel conda-forge openjdk=25
   # Other JDKs bring Microsoft's C++ runtime. With Wine's own, RocksDB hangs when it is closed.
   cp "$work"/openjdk/Library/bin/{msvcp140,vcruntime140,vcruntime140_1}.dll "$jdk/bin"
 fi

@@ -11,7 +11,7 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-registry</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <!-- Not relocated, because login plug-ins are compiled against it. -->
-    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka-messages.version}</version></dependency>
+    <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
     <!-- Kafka's OAuth login needs it, but kafka-clients does not declare it. -->
     <dependency><groupId>org.bitbucket.b_c</groupId><artifactId>jose4j</artifactId><version>${jose4j.version}</version><scope>runtime</scope></dependency>
   </dependencies>

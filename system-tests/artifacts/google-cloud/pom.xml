@@ -27,14 +27,14 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+        <artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
         <configuration>
           <compileSourceRoots><root>${project.basedir}/src/test/java</root><root>${project.basedir}/../shared/src/test/java</root></compileSourceRoots>
         </configuration>
         <executions><execution><id>default-compile</id><phase>none</phase></execution></executions>
       </plugin>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+        <artifactId>maven-surefire-plugin</artifactId><version>3.7.0</version>
         <configuration><failIfNoTests>true</failIfNoTests><argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine></configuration>
       </plugin>
     </plugins>

@@ -12,7 +12,7 @@ java_base=$(sed -n 's/^FROM \([^ ]*\)$/\1/p' "$checkout/Dockerfile")
 
 # build_distribution DIRECTORY: fills it with the files that the stand-in for Maven adds to Debian's.
 build_distribution() {
-  local arguments context=$state/context maven=$home/maven
+  local arguments context=$state/context
   step "Export the build context"
   printf 'FROM scratch\nCOPY . .\n' | docker build --quiet --file - --output "type=tar,dest=$context.tar" "$checkout"
   rm -rf "$context"
@@ -21,8 +21,7 @@ build_distribution() {
 
   read -ra arguments < <(sed -n 's/^ *mvn \(.*\) \\$/\1/p' "$checkout/Dockerfile")
   step "mvn ${arguments[*]}"
-  [[ -d $maven/bin ]] || micromamba create --yes --quiet --prefix "$maven" --override-channels --channel conda-forge --no-deps maven=3.9
-  (cd "$context" && "$maven/opt/maven/bin/mvn" "${arguments[@]}") >"$state/logs/maven.log" 2>&1
+  (cd "$context" && mvn "${arguments[@]}") >"$state/logs/maven.log" 2>&1
   mv "$context"/deploy/target/kq-*/ "$1/distribution"
   rm -r "$context" "$context.tar"
   printf '#!/bin/sh\nmkdir -p deploy/target && ln -s /distribution deploy/target/kq-%s\n' "$version" |

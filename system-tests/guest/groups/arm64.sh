@@ -10,12 +10,12 @@ arm=$home/arm64
 
 # Nothing is registered in binfmt_misc: bin/java is a script that starts the emulator.
 phase_java() {
-  local package link java_home=$arm/files/usr/lib/jvm/java-17-openjdk-arm64
+  local package link java_home=$arm/files/usr/lib/jvm/java-25-openjdk-arm64
   step "Install the emulator and Java"
   dpkg-query --status qemu-user-static kcat >/dev/null 2>&1 ||
     apt-get -o DPkg::Lock::Timeout=300 install -y -qq --no-install-recommends qemu-user-static kcat
-  private_apt "$arm/apt" bookworm arm64 update
-  private_apt "$arm/apt" bookworm arm64 install -y --download-only --no-install-recommends openjdk-17-jre-headless
+  private_apt "$arm/apt" trixie arm64 update
+  private_apt "$arm/apt" trixie arm64 install -y --download-only --no-install-recommends openjdk-25-jre-headless
   rm -rf "$arm/files"
   for package in "$arm"/apt/cache/archives/*.deb; do dpkg-deb -x "$package" "$arm/files"; done
   # Absolute links would lead to the host's files.

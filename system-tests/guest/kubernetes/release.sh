@@ -7,7 +7,7 @@ helm_kq() { helm --kube-context "$context" --namespace "$namespace" "$@"; }
 node_variables() {
   local jvm="$quick_jvm -Xlog:gc+init:file=/tmp/gc-init.log" cli=$quick_jvm
   if [[ -z $own_target ]]; then
-    jvm+=' -XX:SharedArchiveFile=/class-archives/server.jsa' cli+=' -XX:SharedArchiveFile=/class-archives/cli.jsa'
+    jvm+=' -XX:AOTCache=/class-archives/server.jsa' cli+=' -XX:SharedArchiveFile=/class-archives/cli.jsa'
   fi
   echo "[{name: KQ_JVM_OPTS, value: '$jvm'}, {name: KQ_CLI_OPTS, value: '$cli'}, {name: KQ_REQUEST_TIMEOUT, value: 2m}]"
 }

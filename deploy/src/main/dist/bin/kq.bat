@@ -20,21 +20,20 @@ if defined JAVA_HOME set "_KQ_JDK=%JAVA_HOME:"=%"
 if defined KQ_JAVA_HOME set "_KQ_JDK=%KQ_JAVA_HOME:"=%"
 set "_KQ_JAVA=%_KQ_JDK%\bin\java.exe"
 if defined _KQ_JDK if exist "%_KQ_JAVA%" call :version_in_home
-if %_KQ_MAJOR% GEQ 17 goto command
+if %_KQ_MAJOR% GEQ 25 goto command
 if defined KQ_JAVA_HOME goto no_java
 set "_KQ_JAVA=java.exe"
 call :version java.exe
-if %_KQ_MAJOR% GEQ 17 goto command
+if %_KQ_MAJOR% GEQ 25 goto command
 
 :no_java
 if not defined _KQ_VERSION set "_KQ_VERSION=none, or Java 8"
->&2 echo error: kq needs Java 17 or newer; found %_KQ_VERSION%.
+>&2 echo error: kq needs Java 25 or newer; found %_KQ_VERSION%.
 >&2 echo   next: install a JDK and set JAVA_HOME or KQ_JAVA_HOME
 exit /b 1
 
 :command
-set _KQ_OPTIONS="-Dkq.home=%_KQ_HOME%"
-if %_KQ_MAJOR% GEQ 24 set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\java-24"
+set _KQ_OPTIONS="-Dkq.home=%_KQ_HOME%" "@%_KQ_JVM%\java-24"
 if %_KQ_MAJOR% GEQ 26 set _KQ_OPTIONS=%_KQ_OPTIONS% "@%_KQ_JVM%\java-26"
 set "_KQ_COMMAND=%~1"
 if "%_KQ_COMMAND%"=="kafka-server-start" goto node_or_help

@@ -1,7 +1,7 @@
 # Finds a Java that can run kq. Sourced by bin/kq and by ./kq of a source checkout; works in the bash 3.2
 # of macOS. Starts no process when the Java installation has a `release` file, which all since 9 have.
 
-KQ_JAVA_MIN=17
+KQ_JAVA_MIN=25
 
 # kq_java_version HOME: sets kq_version and kq_major (0 if it cannot be told).
 kq_java_version() {

@@ -24,24 +24,24 @@ class LauncherIT {
 
     @TempDir private Path temporary;
 
-    private Path java17;
+    private Path java25;
 
     @BeforeEach
     void makeJava() throws IOException {
-        java17 = java("17", "17.0.15");
+        java25 = java("25", "25.0.1");
     }
 
     @Test
     void refusesAnOldJavaAndSaysWhichItFound() throws Exception {
-        Path java11 = java("eleven", "11.0.2");
+        Path java21 = java("21", "21.0.2");
 
-        Run run = kq(Map.of("KQ_JAVA_HOME", java11.toString()), "topics", "--list");
+        Run run = kq(Map.of("KQ_JAVA_HOME", java21.toString()), "topics", "--list");
 
         assertThat(run.exitCode()).isEqualTo(1);
         assertThat(run.out()).isEmpty();
         assertThat(run.err())
                 .startsWith(
-                        "error: kq needs Java 17 or newer; found 11.0.2 (KQ_JAVA_HOME=" + java11)
+                        "error: kq needs Java 25 or newer; found 21.0.2 (KQ_JAVA_HOME=" + java21)
                 .contains("\n  next: ");
     }
 
@@ -67,14 +67,14 @@ class LauncherIT {
                         "JAVA_HOME",
                         java("old", "11.0.2").toString(),
                         "PATH",
-                        java17.resolve("bin") + ":/usr/bin:/bin");
+                        java25.resolve("bin") + ":/usr/bin:/bin");
 
-        assertThat(kq(environment, "--version").lines()).contains("java of 17");
+        assertThat(kq(environment, "--version").lines()).contains("java of 25");
     }
 
     @Test
     void asksAJavaThatHasNoReleaseFile() throws Exception {
-        Path bare = java("bare", "21.0.1");
+        Path bare = java("bare", "25.0.2");
         Files.delete(bare.resolve("release"));
 
         assertThat(kq(Map.of("KQ_JAVA_HOME", bare.toString()), "--version").lines())
@@ -91,10 +91,10 @@ class LauncherIT {
             String path = java.getParent() + ":/usr/bin:/bin";
             assertThat(kq(Map.of("JAVA_HOME", "", "PATH", path), "--version").lines())
                     .as(java.toString())
-                    .contains("java of 17");
+                    .contains("java of 25");
         }
         assertThat(kq(Map.of("JAVA_HOME", temporary + "/usr"), "--version").lines())
-                .contains("java of 17");
+                .contains("java of 25");
     }
 
     @Test
@@ -106,20 +106,13 @@ class LauncherIT {
     }
 
     @Test
-    void aNodeNotesHowItsMethodsRanWhereJavaCan() throws Exception {
-        Path java25 = java("25", "25.0.1");
-        for (Path java : List.of(java17, java25)) {
-            Map<String, String> noting =
-                    Map.of("KQ_JAVA_HOME", java.toString(), "KQ_CLASS_LIST", "/notes");
+    void aNodeNotesHowItsMethodsRan() throws Exception {
+        Map<String, String> noting =
+                Map.of("KQ_JAVA_HOME", java25.toString(), "KQ_CLASS_LIST", "/notes");
 
-            assertThat(kq(noting, "topics", "--list").lines())
-                    .contains("-XX:DumpLoadedClassList=/notes");
-            assertThat(kq(noting, "server", "start").lines())
-                    .contains(
-                            java.equals(java25)
-                                    ? "-XX:AOTCacheOutput=/notes"
-                                    : "-XX:DumpLoadedClassList=/notes");
-        }
+        assertThat(kq(noting, "topics", "--list").lines())
+                .contains("-XX:DumpLoadedClassList=/notes");
+        assertThat(kq(noting, "server", "start").lines()).contains("-XX:AOTCacheOutput=/notes");
     }
 
     @Test
@@ -129,7 +122,8 @@ class LauncherIT {
         assertThat(run.lines()).endsWith("io.kq.cli.KqCommand", "topics", "--list");
         assertThat(run.lines()).contains("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         assertThat(Distribution.classPath("cli"))
-                .contains("kq-cli-" + Distribution.version() + ".jar", "slf4j-nop-2.0.17.jar")
+                .contains("kq-cli-" + Distribution.version() + ".jar")
+                .anyMatch(jar -> jar.startsWith("slf4j-nop-"))
                 .noneMatch(jar -> jar.matches(".*(rocksdb|ratis|logback|pcollections).*"))
                 .noneMatch(jar -> jar.matches("kq-(log-store|metadata-raft|broker-).*"));
         assertThat(classPath(run)).hasSameSizeAs(Distribution.classPath("cli"));
@@ -189,10 +183,10 @@ class LauncherIT {
     @Test
     void onlyANodeHasMallocKeepWhatItFreesAndItsUserMayChooseOtherwise() throws Exception {
         Files.writeString(
-                java17.resolve("bin/java"), "#!/bin/sh\nenv | grep ^MALLOC_ | cut -d _ -f 2-\n");
+                java25.resolve("bin/java"), "#!/bin/sh\nenv | grep ^MALLOC_ | cut -d _ -f 2-\n");
         Map<String, String> chosen =
                 Map.of(
-                        "KQ_JAVA_HOME", java17.toString(),
+                        "KQ_JAVA_HOME", java25.toString(),
                         "MALLOC_MMAP_THRESHOLD_", "1",
                         "MALLOC_TRIM_THRESHOLD_", "2",
                         "MALLOC_ARENA_MAX", "3");
@@ -227,7 +221,7 @@ class LauncherIT {
     void aNodesHeapAndLogAreChosenByTheEnvironment() throws Exception {
         Map<String, String> environment =
                 Map.of(
-                        "KQ_JAVA_HOME", java17.toString(),
+                        "KQ_JAVA_HOME", java25.toString(),
                         "KQ_HEAP_OPTS", "-Xms1g -Xmx1g",
                         "KQ_JVM_OPTS", "-Da=b",
                         "KQ_LOG_DIR", "/some where/logs");
@@ -246,7 +240,7 @@ class LauncherIT {
 
     @Test
     void whatANodeWritesIsForItsOwnUser() throws Exception {
-        Files.writeString(java17.resolve("bin/java"), "#!/usr/bin/env bash\numask\n");
+        Files.writeString(java25.resolve("bin/java"), "#!/usr/bin/env bash\numask\n");
 
         assertThat(kq("server", "start", "--config", "f").lines()).containsExactly("0077");
         assertThat(kq("server", "backup", "f").lines()).containsExactly("0077");
@@ -286,24 +280,23 @@ class LauncherIT {
 
     @Test
     void newerJavasAreToldWhatIsKnown() throws Exception {
-        Path java25 = java("25", "25.0.1");
+        String since24 = "--enable-native-access=ALL-UNNAMED";
+        String since26 = "--enable-final-field-mutation=ALL-UNNAMED";
 
-        assertThat(kq(Map.of("KQ_JAVA_HOME", java25.toString()), "--version").lines())
-                .contains("--enable-native-access=ALL-UNNAMED");
-        assertThat(kq("--version").lines()).doesNotContain("--enable-native-access=ALL-UNNAMED");
+        assertThat(kq(Map.of("KQ_JAVA_HOME", java("26", "26").toString()), "--version").lines())
+                .contains(since24, since26);
+        assertThat(kq("--version").lines()).contains(since24).doesNotContain(since26);
     }
 
     /** A command that opened others would run without the archive, and nothing would say so. */
     @Test
-    void whereTheirArchiveIsLinkedAllCommandsOpenTheSameModules() throws Exception {
-        Map<String, String> java25 = Map.of("KQ_JAVA_HOME", java("25", "25.0.1").toString());
-        List<String> ofConsume = moduleOptions(kq(java25, "consume"));
+    void allCommandsOpenTheSameModules() throws Exception {
+        List<String> ofConsume = moduleOptions(kq("consume"));
 
         assertThat(ofConsume).anyMatch(option -> option.startsWith("--add-opens="));
         for (String name : List.of("topics", "perf", "kafka-console-consumer.sh")) {
-            assertThat(moduleOptions(kq(java25, name))).as(name).isEqualTo(ofConsume);
+            assertThat(moduleOptions(kq(name))).as(name).isEqualTo(ofConsume);
         }
-        assertThat(moduleOptions(kq("topics"))).isEmpty();
     }
 
     /** Netty warns of this setting, as it does on a machine without a network card. */
@@ -358,11 +351,11 @@ class LauncherIT {
     @Test
     void opensStandardStreamsThatAreClosed() throws Exception {
         Path report = temporary.resolve("report");
-        Files.writeString(java17.resolve("bin/java"), streamsReport());
+        Files.writeString(java25.resolve("bin/java"), streamsReport());
 
         Run run =
                 Distribution.run(
-                        Map.of("KQ_JAVA_HOME", java17.toString(), "REPORT", report.toString()),
+                        Map.of("KQ_JAVA_HOME", java25.toString(), "REPORT", report.toString()),
                         List.of(
                                 "bash",
                                 "-c",
@@ -389,11 +382,11 @@ class LauncherIT {
         Files.createSymbolicLink(link, Distribution.home().resolve("bin/kq"));
         List<String> command = new ArrayList<>(List.of(link.toString()));
         command.addAll(List.of(arguments));
-        return Distribution.run(Map.of("KQ_JAVA_HOME", java17.toString()), command);
+        return Distribution.run(Map.of("KQ_JAVA_HOME", java25.toString()), command);
     }
 
     private Run kq(String... arguments) throws Exception {
-        return kq(Map.of("KQ_JAVA_HOME", java17.toString()), arguments);
+        return kq(Map.of("KQ_JAVA_HOME", java25.toString()), arguments);
     }
 
     private static Run kq(Map<String, String> environment, String... arguments) throws Exception {
@@ -412,7 +405,7 @@ class LauncherIT {
         return List.of(entries.split(":", -1));
     }
 
-    /** Describes {@link #java17}. It fails with a JAVA_HOME, with which macOS' stub can hang. */
+    /** Describes {@link #java25}. It fails with a JAVA_HOME, with which macOS' stub can hang. */
     private Path stub(String name) throws IOException {
         Path file = temporary.resolve(name);
         Files.createDirectories(file.getParent());
@@ -421,9 +414,9 @@ class LauncherIT {
                 """
                 #!/usr/bin/env bash
                 [[ -z $JAVA_HOME && $0 == */java ]] || exit 1
-                printf '%%s\\n' '    java.home = %s' 'openjdk version "17.0.15"' >&2
+                printf '%%s\\n' '    java.home = %s' 'openjdk version "25.0.1"' >&2
                 """
-                        .formatted(java17));
+                        .formatted(java25));
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

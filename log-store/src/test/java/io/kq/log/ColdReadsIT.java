@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.kq.log.io.DirectIo;
 import io.kq.log.disk.DiskTuning;
 import io.kq.log.io.LogFiles;
 import io.kq.log.io.OpenFiles;
@@ -119,7 +119,7 @@ class ColdReadsIT {
                 ByteBuffer.allocateDirect(BACKLOG_BYTES + ALIGNMENT_BYTES)
                         .alignedSlice(ALIGNMENT_BYTES);
         aligned.put(content, 0, BACKLOG_BYTES).flip();
-        try (FileChannel direct = FileChannel.open(segment, WRITE, ExtendedOpenOption.DIRECT)) {
+        try (FileChannel direct = FileChannel.open(segment, WRITE, DirectIo.OPTION)) {
             assertThat(direct.write(aligned, 0)).isEqualTo(BACKLOG_BYTES);
         } catch (IOException | UnsupportedOperationException e) {
             abort("the file system has no direct I/O: " + e);

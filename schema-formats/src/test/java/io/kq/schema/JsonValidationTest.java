@@ -5,11 +5,10 @@ import static io.kq.schema.Schemas.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion.VersionFlag;
-import com.networknt.schema.resource.DisallowSchemaLoader;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.schema.SchemaType;
@@ -85,10 +84,6 @@ class JsonValidationTest {
         }
     }
 
-    private static JsonNode tree(String text) {
-        return JsonTrees.read(json(text), IllegalArgumentException::new);
-    }
-
     private static String randomSchema(RandomSource random, int depth) {
         Map<String, String> members = new LinkedHashMap<>();
         for (int i = depth > 2 ? -1 : random.nextInt(4 - depth); i >= 0; i--) {
@@ -126,26 +121,23 @@ class JsonValidationTest {
     }
 
     @ParameterizedTest
-    @EnumSource(VersionFlag.class)
-    void acceptsWhatNetworkntsValidatorAccepts(VersionFlag dialect) {
-        JsonSchemaFactory factory =
-                JsonSchemaFactory.getInstance(
+    @EnumSource(SpecificationVersion.class)
+    void acceptsWhatNetworkntsValidatorAccepts(SpecificationVersion dialect) {
+        SchemaRegistry registry =
+                SchemaRegistry.withDefaultDialect(
                         dialect,
-                        builder ->
-                                builder.schemaLoaders(
-                                        loaders ->
-                                                loaders.add(DisallowSchemaLoader.getInstance())));
+                        builder -> builder.schemaLoader(loader -> loader.fetchRemoteResources(false)));
         int seeds = Seeds.count(Integer.getInteger("kq.seeds", 400));
         int accepted = 0;
         for (int seed = 0; seed < seeds; seed++) {
             RandomSource random = RandomSource.seeded(seed);
             String text = randomSchema(random, 0);
-            JsonSchema reference = factory.getSchema(tree(text));
+            Schema reference = registry.getSchema(json(text));
             ParsedSchema parsed =
-                    schema("{'$schema':'" + dialect.getId() + "'," + text.substring(1));
+                    schema("{'$schema':'" + dialect.getDialectId() + "'," + text.substring(1));
             for (int i = 0; i < 10; i++) {
                 String value = randomValue(random, 0);
-                boolean valid = reference.validate(tree(value)).isEmpty();
+                boolean valid = reference.validate(json(value), InputFormat.JSON).isEmpty();
                 assertThat(accepts(parsed, payload(value)))
                         .as("seed %d: %s for %s", seed, value, text)
                         .isEqualTo(valid);
@@ -197,7 +189,7 @@ class JsonValidationTest {
                     """)
     void followsTheSpecification(String keywords, String valid, String invalid) {
         ParsedSchema parsed =
-                schema("{'$schema':'" + VersionFlag.V202012.getId() + "'," + keywords + "}");
+                schema("{'$schema':'" + SpecificationVersion.DRAFT_2020_12.getDialectId() + "'," + keywords + "}");
         assertThat(accepts(parsed, payload(valid))).isTrue();
         assertThat(accepts(parsed, payload(invalid))).isFalse();
     }
@@ -226,14 +218,14 @@ class JsonValidationTest {
 
     @Test
     void aNestedMistakeIsRejectedInEachDialect() {
-        for (VersionFlag dialect : VersionFlag.values()) {
+        for (SpecificationVersion dialect : SpecificationVersion.values()) {
             assertRejected(
                     ErrorCode.INVALID_SCHEMA,
                     "field 'properties.a.not.minLength'",
                     () ->
                             schema(
                                     "{'$schema':'"
-                                            + dialect.getId()
+                                            + dialect.getDialectId()
                                             + "','properties':{'a':{'not':{'minLength':'1'}}}}"));
         }
     }

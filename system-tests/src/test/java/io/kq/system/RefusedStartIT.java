@@ -306,7 +306,7 @@ class RefusedStartIT {
             Refusal.check(ran, 1);
             assertThat(ran.err())
                     .startsWith(
-                            "error: kq needs Java 17 or newer; found 11.0.2 (KQ_JAVA_HOME="
+                            "error: kq needs Java 25 or newer; found 11.0.2 (KQ_JAVA_HOME="
                                     + java11
                                     + ").\n  next: install a JDK");
         }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * end would not be the node's.
  *
  * @param home of the distribution
- * @param javaFeature the version of the Java in {@code javaHome}, such as 17
+ * @param javaFeature the version of the Java in {@code javaHome}, such as 25
  */
 record WindowsNodeCommand(Path home, Path javaHome, int javaFeature)
         implements NodeLauncher.Command {
@@ -63,9 +63,7 @@ record WindowsNodeCommand(Path home, Path javaHome, int javaFeature)
         if (ownCollector) {
             options.removeIf(COLLECTOR.asPredicate());
         }
-        if (javaFeature >= 24) {
-            options.addAll(optionsIn("java-24"));
-        }
+        options.addAll(optionsIn("java-24"));
         if (javaFeature >= 26) {
             options.addAll(optionsIn("java-26"));
         }

@@ -20,6 +20,7 @@ class WindowsNodeCommandTest {
         Path jvm = Files.createDirectories(home.resolve("lib/jvm"));
         Files.writeString(jvm.resolve("server"), "# why\r\n-XX:+UseG1GC\r\n-Dfile=@home@/f\r\n");
         Files.writeString(jvm.resolve("java-24"), "--for-24\n");
+        Files.writeString(jvm.resolve("java-26"), "--for-26\n");
     }
 
     @Test
@@ -31,11 +32,12 @@ class WindowsNodeCommandTest {
                         "KQ_LOG_DIR", "C:\\my logs",
                         "KQ_STOP_WITH_STDIN", "true");
 
-        assertThat(line(17, environment, "server", "start"))
+        assertThat(line(25, environment, "server", "start"))
                 .containsExactly(
                         Path.of("jdk", "bin", "java.exe").toString(),
                         "-XX:+UseG1GC",
                         "-Dfile=" + home + "/f",
+                        "--for-24",
                         "-Xms128m",
                         "-Xmx512m",
                         "-Da=b c",
@@ -50,19 +52,19 @@ class WindowsNodeCommandTest {
                         "io.kq.broker.BrokerMain",
                         "server",
                         "start");
-        assertThat(line(24, environment)).contains("--for-24");
+        assertThat(line(26, environment)).contains("--for-24", "--for-26");
     }
 
     @Test
     void usersCollectorReplacesTheDefault() throws IOException {
         for (String variable : List.of("KQ_HEAP_OPTS", "KQ_JVM_OPTS", "JAVA_TOOL_OPTIONS")) {
-            assertThat(line(17, Map.of(variable, "-XX:+UseZGC"))).doesNotContain("-XX:+UseG1GC");
+            assertThat(line(25, Map.of(variable, "-XX:+UseZGC"))).doesNotContain("-XX:+UseG1GC");
         }
     }
 
     @Test
     void quotesInArgumentsAreEscaped() throws IOException {
-        assertThat(line(17, Map.of(), "a=\"b\\\"", "C:\\d")).endsWith("a=\\\"b\\\\\\\"", "C:\\d");
+        assertThat(line(25, Map.of(), "a=\"b\\\"", "C:\\d")).endsWith("a=\\\"b\\\\\\\"", "C:\\d");
     }
 
     private List<String> line(int java, Map<String, String> environment, String... arguments)

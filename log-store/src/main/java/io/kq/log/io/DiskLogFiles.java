@@ -1,6 +1,5 @@
 package io.kq.log.io;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.kq.runtime.io.DurableFile;
 import io.kq.runtime.io.FileRetries;
 import java.io.IOException;
@@ -36,7 +35,7 @@ final class DiskLogFiles implements LogFiles {
 
     @Override
     public FileChannel openDirect(Path file) throws IOException {
-        return FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
+        return FileChannel.open(file, StandardOpenOption.READ, DirectIo.OPTION);
     }
 
     @Override

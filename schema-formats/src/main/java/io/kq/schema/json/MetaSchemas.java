@@ -2,7 +2,7 @@ package io.kq.schema.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SpecificationVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -32,7 +32,7 @@ final class MetaSchemas {
         }
         String directory = address.group(1);
         String toRoot = "\"\\$ref\": \"https://json-schema.org" + directory + "schema\"";
-        try (InputStream in = SpecVersion.class.getResourceAsStream(directory + address.group(2))) {
+        try (InputStream in = SpecificationVersion.class.getResourceAsStream(directory + address.group(2))) {
             return in == null
                     ? Optional.empty()
                     : Optional.of(

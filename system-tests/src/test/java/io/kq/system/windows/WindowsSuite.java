@@ -145,7 +145,7 @@ class WindowsSuite {
                 withoutHome.with("WINEPATH", Installation.javaHome() + "\\bin").run("bin\\kq -V"));
         assertVersion(cmd.with("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -Da=b|c").run("kq -V"));
         assertVersion(cmd.with("KQ_CLI_OPTS", "-XX:+UseParallelGC \"-Da=b c\"").run("kq -V"));
-        assertFails(cmd.with("KQ_JAVA_HOME", "C:\\none").run("kq -V"), 1, "needs Java 17");
+        assertFails(cmd.with("KQ_JAVA_HOME", "C:\\none").run("kq -V"), 1, "needs Java 25");
         assertFails(cmd.run("kq \"a b&c!d!(e)\""), 2, "'a b&c!d!(e)'");
         assertFails(cmd.run("kq server start \"a<b\""), 2, "is not a valid path");
         assertFails(cmd.run("kq profile use nul"), 2, "Windows reserves it");
