@@ -1,7 +1,7 @@
 #!/bin/sh
 # Runs buf, which it installs by npm the first time (below target, nothing else changes). `protocol/buf.sh curl --help`
 set -eu
-version=1.75.0
+version=1.76.0
 home=$(cd "$(dirname "$0")" && pwd -P)/target/buf-$version
 buf=$home/node_modules/.bin/buf
 

@@ -7,8 +7,8 @@
   <name>Apache Kafka beside kq</name>
   <description>Fetches Apache Kafka for benchmarks/compare.sh. Apart from the build: nothing of it gets into kq.</description>
   <properties>
-    <kafka.version>4.3.1</kafka.version>
-    <log4j.version>2.25.4</log4j.version>
+    <kafka.version>4.4.0</kafka.version>
+    <log4j.version>2.26.1</log4j.version>
   </properties>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.version}</version></dependency>

@@ -10,7 +10,7 @@
   <properties>
     <client.group>org.apache.kafka</client.group>
     <client.artifact>kafka-clients</client.artifact>
-    <client.version>4.3.1</client.version>
+    <client.version>4.4.0</client.version>
   </properties>
   <dependencies>
     <dependency><groupId>${client.group}</groupId><artifactId>${client.artifact}</artifactId><version>${client.version}</version></dependency>

@@ -3,6 +3,7 @@ package io.kq.cli;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Dialect;
 import io.kq.protocol.ErrorCode;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -306,23 +307,24 @@ final class KafkaOptions {
     private List<String> applyRule(String token, Iterator<String> rest) {
         String name = token.split("=", 2)[0];
         String attached = token.substring(name.length());
-        Rule rule = lookUp(rules, name);
-        if (rule instanceof Refused refused) {
-            throw CommandFailure.of(
+        return switch (lookUp(rules, name)) {
+            case Refused refused -> throw CommandFailure.of(
                             ErrorCode.UNSUPPORTED,
                             "kq's " + tool + " does not support " + name + ".")
                     .next(refused.advice());
-        } else if (rule instanceof Dropped dropped) {
-            if (dropped.hasValue() && attached.isEmpty() && rest.hasNext()) {
-                rest.next();
+            case Dropped dropped -> {
+                if (dropped.hasValue() && attached.isEmpty() && rest.hasNext()) {
+                    rest.next();
+                }
+                yield List.of();
             }
-            return List.of();
-        } else if (rule instanceof Rewritten rewritten) {
-            List<String> words = new ArrayList<>(rewritten.words());
-            words.add(words.remove(words.size() - 1) + attached);
-            return words;
-        }
-        return List.of(token);
+            case Rewritten rewritten -> {
+                List<String> words = new ArrayList<>(rewritten.words());
+                words.add(words.removeLast() + attached);
+                yield List.copyOf(words);
+            }
+            case null, default -> List.of(token);
+        };
     }
 
     /** {@code kafka-e2e-latency} also has a deprecated form without option names. */

@@ -38,7 +38,7 @@ public final class KafkaLines {
                 new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             String line;
             while (firstFailure.get() == null && (line = input.readLine()) != null) {
-                var unused = producer.send(new ProducerRecord<>(arguments[1], line), callback);
+                var _ = producer.send(new ProducerRecord<>(arguments[1], line), callback);
                 sent++;
             }
         }

@@ -9,6 +9,7 @@ import io.kq.log.segment.Segment;
 import io.kq.log.segment.SegmentList;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +62,11 @@ final class AbortedIndex {
             atEnd.collectAborts(fromOffset, toOffset, found);
             long end = all.get(i + 1).baseOffset();
             if (end > lastAbortOffset || (end >= toOffset && !atEnd.hasOpenBelow(toOffset))) {
-                return found;
+                return Collections.unmodifiableList(found);
             }
         }
         found.addAll(producers.find(table -> table.aborts(fromOffset, toOffset)));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Whether {@link #find} from this offset can answer without reading a file. Never blocks. */

@@ -96,7 +96,7 @@ public final class LogScan {
      * read would, so that it is fetched again.
      */
     public void quarantine(Damage damage) {
-        RejectedException unused = reads.damaged(damage, truncationsAtSeek);
+        RejectedException _ = reads.damaged(damage, truncationsAtSeek);
     }
 
     /** Returns the segment to check next, or null while there is nothing to read. */

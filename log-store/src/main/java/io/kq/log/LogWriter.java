@@ -24,6 +24,7 @@ import io.kq.protocol.record.TransactionMarker;
 import io.kq.runtime.Invariant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -180,7 +181,7 @@ final class LogWriter {
                 outcomes.add(
                         new AppendOutcome(header.baseOffset(), header.nextOffset(), false, time));
             }
-            return outcomes;
+            return Collections.unmodifiableList(outcomes);
         } finally {
             lock.unlock();
         }

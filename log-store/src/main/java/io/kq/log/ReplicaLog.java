@@ -517,7 +517,7 @@ final class ReplicaLog implements PartitionLog {
         } catch (DamagedLogException e) {
             // Indexing found corruption, but everything appended is synced, so the shutdown is
             // clean.
-            RejectedException unused = reads.damaged(e.damage());
+            RejectedException _ = reads.damaged(e.damage());
         } finally {
             end(error);
         }

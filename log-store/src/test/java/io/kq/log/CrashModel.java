@@ -146,7 +146,8 @@ final class CrashModel {
     }
 
     /** It did not, and never will. */
-    void didNotBecome(List<Batch> next) {
+    @SuppressWarnings("ReferenceEquality")
+void didNotBecome(List<Batch> next) {
         since.removeIf(state -> state == next);
     }
 
@@ -185,7 +186,8 @@ final class CrashModel {
     }
 
     /** All of it is, and nothing of what was cut before; what it is about to become may be, too. */
-    void allOnDisk() {
+    @SuppressWarnings("ReferenceEquality")
+void allOnDisk() {
         int at = since.size() - 1;
         while (since.get(at) != now) {
             at--;

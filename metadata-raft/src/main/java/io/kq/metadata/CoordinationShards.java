@@ -478,7 +478,7 @@ final class CoordinationShards implements Coordination, AutoCloseable {
         }
         if (!news.isEmpty()) {
             writes = true;
-            var unused =
+            var _ =
                     writer.apply(new WriteCoordinators(news))
                             .whenComplete((done, failure) -> keeper.submit(() -> writes = false));
         }

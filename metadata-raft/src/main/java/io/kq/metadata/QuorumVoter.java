@@ -413,7 +413,7 @@ final class QuorumVoter implements MetadataQuorum {
             return;
         }
         writesVoters = true;
-        var unused =
+        var _ =
                 controller
                         .submit(Optional.empty(), new WriteVoters(agreed))
                         .whenComplete(

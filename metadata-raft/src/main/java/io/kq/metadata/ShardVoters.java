@@ -65,7 +65,7 @@ final class ShardVoters {
     private void change(RatisGroup group, List<Voter> agreed, List<Voter> next) {
         changing = true;
         LOG.info("Changing the voters of a shard shard={} from={} to={}", shard, agreed, next);
-        var unused =
+        var _ =
                 group.changeVoters(agreed, next)
                         .whenComplete(
                                 (done, failure) -> {

@@ -56,7 +56,7 @@ final class VoterReachability {
 
     private void resign(Set<Integer> successors) {
         raft.join().transferShards(successors);
-        var unused = raft.join().metadata().transferLeadership(successors::contains);
+        var _ = raft.join().metadata().transferLeadership(successors::contains);
     }
 
     /** Any thread. */

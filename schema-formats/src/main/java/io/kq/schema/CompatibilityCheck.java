@@ -5,6 +5,7 @@ import io.kq.protocol.schema.Compatibility;
 import io.kq.protocol.schema.SchemaVersion;
 import io.kq.schema.format.ParsedSchema;
 import io.kq.schema.format.WorkBudget;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -84,7 +85,7 @@ public final class CompatibilityCheck {
                                                     + " (writer): "
                                                     + problem));
         }
-        return problems;
+        return Collections.unmodifiableList(problems);
     }
 
     private static List<String> read(ParsedSchema reader, ParsedSchema writer, WorkBudget subject) {

@@ -213,13 +213,12 @@ class SchemaBudgetTest {
 
     @Test
     void referencesThatDoubleAreCompiledOnce() {
-        String level =
-                "'d%1$d':{'properties':{'a':{'$ref':'#/$defs/d%2$d'},'b':{'$ref':'#/$defs/d%2$d'}}}";
+        IntFunction<String> level = i -> "'d%1$d':{'properties':{'a':{'$ref':'#/$defs/d%2$d'},'b':{'$ref':'#/$defs/d%2$d'}}}".formatted(i, i + 1);
         ParsedSchema schema =
                 parse(
                         JSON,
                         "{'$ref':'#/$defs/d0','$defs':{"
-                                + list(3_000, i -> level.formatted(i, i + 1))
+                                + list(3_000, level)
                                 + ",'d3000':{}}}");
         assertThat(Schemas.roundTrip(schema, "{'a':{'b':{}}}")).hasSize(14);
         assertRejected(

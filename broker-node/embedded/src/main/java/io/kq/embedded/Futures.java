@@ -22,7 +22,7 @@ final class Futures {
         CompletableFuture<Void> done =
                 CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
         for (CompletableFuture<?> one : all) {
-            var unused =
+            var _ =
                     one.whenComplete(
                             (result, failure) -> {
                                 if (failure != null) {

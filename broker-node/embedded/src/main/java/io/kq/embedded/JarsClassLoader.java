@@ -111,6 +111,7 @@ final class JarsClassLoader extends ClassLoader {
             this.entry = entry;
         }
 
+        @SuppressWarnings("deprecation") // URL.of needs a URI, and an entry's name may not be one.
         URL url(String path) {
             try {
                 return new URL("kq-node", "", -1, path, this);

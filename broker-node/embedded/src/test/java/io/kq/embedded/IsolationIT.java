@@ -53,7 +53,7 @@ class IsolationIT {
                         Runtime.getRuntime().halt(1);
                     });
             // This class path has kq's logging too: the application's own must be set up first.
-            var unused = org.slf4j.LoggerFactory.getILoggerFactory();
+            var _ = org.slf4j.LoggerFactory.getILoggerFactory();
             Logger own = Logger.getLogger("application");
             own.setLevel(Level.FINE);
             Map<String, Object> globals = ProcessState.globals();

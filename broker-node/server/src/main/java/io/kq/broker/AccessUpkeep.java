@@ -71,7 +71,7 @@ final class AccessUpkeep implements AutoCloseable {
     }
 
     private static void every(ScheduledExecutorService thread, Duration interval, Runnable task) {
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         () -> {
                             try {

@@ -34,7 +34,7 @@ final class FileCheck {
      * @throws StartRefusedException a person has to do something about them
      */
     static void requireFiles(NodeConfig config, Consumer<String> warnings) {
-        var unused = PortTls.load(config.nodeId(), config.settings(), config.access().listeners());
+        var _ = PortTls.load(config.nodeId(), config.settings(), config.access().listeners());
         FirstUsers.read(config.settings()).warnings().forEach(warnings);
         config.access().tokens().ifPresent(keys -> TokenVerifier.open(keys, Clock.system()));
         TicketVerifiers.check(config.settings(), config.access().listeners());

@@ -167,7 +167,7 @@ public final class InProcessNode {
         faults.add(
                 new IllegalStateException(
                         "node " + config.nodeId() + " failed in " + where + ": " + cause, cause));
-        var unused = stop(false);
+        var _ = stop(false);
     }
 
     /** The settings reach the parser as overrides, but the caller has typed no such option. */

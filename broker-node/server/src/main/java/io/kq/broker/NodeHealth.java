@@ -53,7 +53,7 @@ final class NodeHealth {
 
     /** The gRPC health service does not ask: it has to be told when the check passes. */
     private void pollStartup(Scans scans, EventLoop timers) {
-        var unused =
+        var _ =
                 scans.run(this::checkStartup)
                         .exceptionally(NodeHealth::checkFailed)
                         .thenAccept(

@@ -47,7 +47,7 @@ final class NodeRemoteStorage implements AutoCloseable {
                         settings.get(RemoteKeys.CACHE_BYTES), threadCount, access.timeout());
         this.reads = new RemoteLogs(store, limits, downloads, RequestHeap.PROCESS, clock);
         long intervalMillis = RemoteLogs.MAINTENANCE_INTERVAL.toMillis();
-        var unused =
+        var _ =
                 timer.scheduleWithFixedDelay(
                         reads::maintain, intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }

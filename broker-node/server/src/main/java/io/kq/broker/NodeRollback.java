@@ -32,7 +32,7 @@ final class NodeRollback implements DiskHistory {
 
     /** Completes with {@code active} once the disks are checked; fails at once on a rollback. */
     CompletableFuture<Void> checked(CompletableFuture<Void> active) {
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 active.thenCompose(done -> admitted)
                         .whenComplete(
                                 (done, failure) -> {

@@ -57,7 +57,7 @@ record PlannedNode(Settings settings, Optional<ZooKeeperBroker> zooKeeperBroker)
         if (command.file().isEmpty()
                 && !command.isKqServerStart()
                 && isDevelopment(environment, hasKafkaSettings)) {
-            var unused = ConfigSources.ofNode().resolve(List.of(), environment, List.of(), notes);
+            var _ = ConfigSources.ofNode().resolve(List.of(), environment, List.of(), notes);
             return Optional.empty();
         }
         boolean replacesKafka =

@@ -7,6 +7,7 @@ import io.kq.broker.config.HostPort;
 import io.kq.broker.feature.StopSequence;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -33,7 +34,7 @@ class FreePortTest {
 
     private static boolean listenersShareBoundPorts() throws IOException {
         try (Socket holder = new Socket()) {
-            holder.bind(new InetSocketAddress("127.0.0.1", 0));
+            holder.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0));
             holder.setReuseAddress(true);
             listen(new HostPort("127.0.0.1", holder.getLocalPort()), true);
             return true;

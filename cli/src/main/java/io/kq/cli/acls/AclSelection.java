@@ -17,6 +17,7 @@ import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -133,7 +134,7 @@ final class AclSelection {
         }
         // The other role's resources.
         uses.removeIf(use -> use.operations().isEmpty());
-        return uses;
+        return Collections.unmodifiableList(uses);
     }
 
     private static Set<AclOperation> ofProducer(ResourceType type) {

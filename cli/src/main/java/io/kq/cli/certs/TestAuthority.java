@@ -17,6 +17,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -125,7 +126,7 @@ final class TestAuthority {
         } catch (CertificateException e) {
             throw new IOException(file + " is not a valid certificate: " + e.getMessage(), e);
         }
-        return hosts;
+        return Collections.unmodifiableSet(hosts);
     }
 
     /** What clients are called here. */

@@ -76,7 +76,7 @@ final class ChangeOptions {
 
     /** The lines of the file that later ones override. */
     List<String> warnings() {
-        var unused = fromFile();
+        var _ = fromFile();
         return warnings;
     }
 

@@ -113,7 +113,7 @@ final class ShareRun {
             writer.setDeliveryCount(delivery.deliveryCount());
             writer.write(terminal, delivery.record());
             terminal.flush();
-            var unused = delivery.acknowledge(outcome);
+            var _ = delivery.acknowledge(outcome);
             count++;
         }
         try {

@@ -189,7 +189,7 @@ public final class DeadLettersCommand implements Callable<Integer> {
             if (!letters.isEmpty()) {
                 repeat(
                         session,
-                        unused ->
+                        _ ->
                                 session.admin()
                                         .shareGroups()
                                         .redriveSelected(group, letters, options.skipFailed));

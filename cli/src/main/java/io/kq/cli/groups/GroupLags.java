@@ -7,6 +7,7 @@ import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -112,7 +113,7 @@ final class GroupLags {
                             "cannot get the offset of " + partition + ": " + one.getMessage());
                 }
             }
-            return known;
+            return Collections.unmodifiableMap(known);
         }
     }
 

@@ -61,7 +61,7 @@ final class InspectRun {
                         .sorted(
                                 Comparator.comparing(PartitionOnDisk::topicName)
                                         .thenComparing(p -> p.partition().topicId())
-                                        .thenComparing(p -> p.partition().partition()))
+                                        .thenComparingInt(p -> p.partition().partition()))
                         .toList();
         String topic = options.topic;
         List<PartitionOnDisk> chosen =

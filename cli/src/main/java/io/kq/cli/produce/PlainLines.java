@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.kq.client.ProducerRecord;
 import io.kq.client.RecordHeader;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -117,7 +118,7 @@ final class PlainLines implements RecordFormat {
                 break;
             }
         }
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     private RecordHeader header(byte[] line, int from, int end) throws UnreadableLineException {

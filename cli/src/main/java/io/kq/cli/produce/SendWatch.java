@@ -39,7 +39,7 @@ final class SendWatch implements AutoCloseable {
     }
 
     void start() {
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }

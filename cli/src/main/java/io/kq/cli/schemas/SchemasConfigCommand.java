@@ -106,7 +106,7 @@ public final class SchemasConfigCommand implements Callable<Integer> {
         try (Session session = Arguments.open(shell, global)) {
             SchemaRegistry registry = session.admin().schemas();
             if (options.reset || !set.equals(SubjectConfig.NONE)) {
-                ConfigView unused =
+                ConfigView _ =
                         session.await(
                                 registry.alterConfig(
                                         new SubjectConfigChange(

@@ -314,7 +314,7 @@ public final class Session implements AutoCloseable {
     /** The settings for another client, after the same wait as for the admin client. */
     private ClientConfig connected() {
         if (wait.outlastsClient()) {
-            var unused = admin();
+            var _ = admin();
         }
         return settings.client();
     }

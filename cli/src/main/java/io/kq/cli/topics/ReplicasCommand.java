@@ -11,6 +11,7 @@ import io.kq.cli.shell.TextTable;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TopicDescription;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -110,7 +111,7 @@ public final class ReplicasCommand implements Callable<Integer> {
                                 + " is down; its replicas are not listed.");
             }
         }
-        return up;
+        return Collections.unmodifiableList(up);
     }
 
     private static TextTable table(List<ReplicaDescription> replicas) {

@@ -249,7 +249,7 @@ public final class FakeOperator {
         if (!validateOnly) {
             plan.keySet().removeAll(targets.keySet());
             targets.forEach((id, replicas) -> replicas.ifPresent(ids -> cluster.place(id, ids)));
-            boolean unused = cluster.removeTopic(deletedOnceBegun);
+            boolean _ = cluster.removeTopic(deletedOnceBegun);
         }
         return targets.size();
     }

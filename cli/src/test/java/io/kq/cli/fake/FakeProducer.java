@@ -41,7 +41,7 @@ final class FakeProducer implements KqProducer {
 
     @Override
     public void send(ProducerRecord record, SendCallback callback) {
-        var unused =
+        var _ =
                 send(record)
                         .whenComplete(
                                 (done, failure) -> {

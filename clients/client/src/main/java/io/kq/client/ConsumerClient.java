@@ -15,6 +15,7 @@ import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Waits;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -258,7 +259,7 @@ final class ConsumerClient implements KqConsumer {
         for (BatchRecord.Header header : record.headers()) {
             headers.add(new RecordHeader(header.key(), header.value()));
         }
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     @Override

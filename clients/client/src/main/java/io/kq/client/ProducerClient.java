@@ -16,6 +16,7 @@ import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,7 @@ final class ProducerClient implements KqProducer {
         for (RecordHeader header : headers) {
             mapped.add(new BatchRecord.Header(header.key(), header.value()));
         }
-        return mapped;
+        return Collections.unmodifiableList(mapped);
     }
 
     @Override

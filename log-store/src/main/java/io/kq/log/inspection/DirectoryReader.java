@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -204,7 +205,7 @@ public final class DirectoryReader {
                 Map<Long, Long> open = snapshot.get().transactions().open();
                 new TreeMap<>(snapshot.get().producers())
                         .forEach((id, state) -> producers.add(producer(id, state, open)));
-                return producers;
+                return Collections.unmodifiableList(producers);
             }
         }
         return List.of();

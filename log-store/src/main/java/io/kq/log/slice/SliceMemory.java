@@ -115,6 +115,6 @@ public final class SliceMemory {
     }
 
     void give(AlignedBuffer memory) {
-        boolean unused = free.offerFirst(memory);
+        boolean _ = free.offerFirst(memory);
     }
 }

@@ -1,6 +1,7 @@
 package io.kq.metadata.assignor;
 
 import io.kq.protocol.TopicIdPartition;
+import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ final class UniformShare {
         for (Entry entry : newestFirst.subList(0, size - sizeMax)) {
             removed.add(new TopicIdPartition(entry.topic(), removeNewest(entry.topic())));
         }
-        return removed;
+        return Collections.unmodifiableList(removed);
     }
 
     /** Of one of its topics. */

@@ -112,7 +112,7 @@ final class UniformSharing {
     void giveOutTheRest() {
         List<UUID> order = new ArrayList<>(subscribers.keySet());
         order.sort(
-                Comparator.comparing((UUID topic) -> subscribed(topic).size())
+                Comparator.comparingInt((UUID topic) -> subscribed(topic).size())
                         .thenComparing(Comparator.naturalOrder()));
         for (UUID topic : order) {
             BitSet taken = given.getOrDefault(topic, new BitSet());
@@ -184,7 +184,7 @@ final class UniformSharing {
         for (int i = 0; i < ids.size(); i++) {
             all.add(i);
         }
-        all.sort(Comparator.comparing((Integer i) -> -size(i)).thenComparing(i -> i));
+        all.sort(Comparator.comparingInt((Integer i) -> -size(i)).thenComparing(i -> i));
         return all;
     }
 

@@ -165,7 +165,7 @@ public final class BatchQueue<O> {
         Invariant.check(inFlight == null, "the %s has a batch in flight", limits.role());
         inFlight = onClosed;
         submittedNanos = clock.nanoTime();
-        var unused =
+        var _ =
                 append.get()
                         .whenComplete(
                                 (entry, failure) ->

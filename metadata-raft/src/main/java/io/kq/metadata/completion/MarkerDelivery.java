@@ -101,7 +101,7 @@ public final class MarkerDelivery {
         if (cancelled) {
             return;
         }
-        var unused =
+        var _ =
                 write.get()
                         .whenComplete(
                                 (written, failure) -> {

@@ -373,7 +373,7 @@ final class BrokerSessionTracker {
         CompletableFuture<Answer> dial = ports.probe().probe(broker);
         // Act on the result even if it arrives after the timeout, because every probe is slow when
         // the controller is short of CPU.
-        var unused =
+        var _ =
                 dial.thenAccept(
                         answer ->
                                 ports.loop()

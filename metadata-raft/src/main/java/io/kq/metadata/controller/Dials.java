@@ -26,7 +26,7 @@ final class Dials {
                 dial.exceptionally(Bugs.orElse("Failed to dial a broker", Answer.SILENT));
         EventLoop.Cancellable timer =
                 loop.schedule(TIMEOUT, () -> answered.complete(Answer.SILENT));
-        var unused =
+        var _ =
                 answered.thenAccept(
                         answer -> {
                             timer.cancel();

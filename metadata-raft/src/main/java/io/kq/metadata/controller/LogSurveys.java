@@ -81,7 +81,7 @@ final class LogSurveys {
                                         image.broker(brokerId).orElseThrow(),
                                         replicas,
                                         reportsByPartition)));
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
                         .thenRun(
                                 () ->
@@ -130,7 +130,7 @@ final class LogSurveys {
                         .exceptionally(Bugs.orElse("Failed to describe replicas", List.of()));
         EventLoop.Cancellable timer =
                 ports.loop().schedule(responseTimeout, () -> response.complete(List.of()));
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 response.thenAccept(
                         reports -> {
                             timer.cancel();

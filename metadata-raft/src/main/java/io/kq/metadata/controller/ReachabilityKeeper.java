@@ -369,7 +369,7 @@ final class ReachabilityKeeper {
 
     /** Runs {@code next} on the event loop, with an empty result if the call fails. */
     private <T> void continueOnLoop(CompletableFuture<T> call, Consumer<Optional<T>> next) {
-        var unused =
+        var _ =
                 call.whenComplete(
                         (result, failure) ->
                                 ports.loop()

@@ -89,7 +89,7 @@ public final class ClassicCoordinator {
                         loop.decisions(), groupId, member, generation, commits, retentionMillis);
         return loop.enqueued(
                 (coordinator, reply) -> {
-                    var unused = coordinator.classic().heartbeat(groupId, member, generation);
+                    var _ = coordinator.classic().heartbeat(groupId, member, generation);
                     coordinator.enqueue(commit, reply);
                 });
     }

@@ -111,7 +111,7 @@ final class ClassicGroups implements ShardService {
 
     void sync(SyncRequest request, CompletableFuture<SyncResponse> reply) {
         String groupId = request.groupId();
-        var unused = heartbeat(groupId, request.member(), request.generation());
+        var _ = heartbeat(groupId, request.member(), request.generation());
         submit(
                 groupId,
                 reply,
@@ -129,7 +129,7 @@ final class ClassicGroups implements ShardService {
     /** Prepares a classic group for the join of a consumer group member, which is queued next. */
     void upgrade(String groupId) {
         if (sessions.containsKey(groupId)) {
-            var unused = enqueue(groupId, ClassicDecision::upgrade);
+            var _ = enqueue(groupId, ClassicDecision::upgrade);
         }
     }
 
@@ -141,7 +141,7 @@ final class ClassicGroups implements ShardService {
         consumers.of(groupId, member.id()).ifPresent(session -> session.synced(member.version()));
         if (committed(groupId) instanceof ConsumerGroup group
                 && ClassicDecision.canDowngrade(group, hasSynced(groupId))) {
-            var unused = enqueue(groupId, decision -> decision.downgrade(hasSynced(groupId)));
+            var _ = enqueue(groupId, decision -> decision.downgrade(hasSynced(groupId)));
         }
     }
 
@@ -240,7 +240,7 @@ final class ClassicGroups implements ShardService {
         }
         deadlines.checkBy(groupId, timerMillis);
         if (timerMillis <= dueMillis && expiring.add(groupId)) {
-            var unused =
+            var _ =
                     enqueue(groupId, decision -> decision.expire(dueMillis))
                             .whenComplete((effect, failure) -> expiring.remove(groupId));
         }

@@ -54,7 +54,7 @@ final class ConsumerGroups implements ShardService {
                 expired.memberId(),
                 expired.cause());
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
-        var unused =
+        var _ =
                 removed.whenComplete(
                         (done, failure) -> {
                             if (failure != null) {

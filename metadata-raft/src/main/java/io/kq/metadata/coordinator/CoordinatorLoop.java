@@ -212,7 +212,7 @@ public final class CoordinatorLoop implements AutoCloseable {
                             }
                             coordinator.enqueue(ports.decisions().join(membership), reply);
                         });
-        var unused =
+        var _ =
                 joined.whenComplete(
                         (member, failure) ->
                                 ports.loop()
@@ -282,7 +282,7 @@ public final class CoordinatorLoop implements AutoCloseable {
         if (membership.info().isStatic()) {
             onDisconnect(stream);
         } else {
-            var unused =
+            var _ =
                     submit(
                             ports.decisions()
                                     .leave(

@@ -86,7 +86,7 @@ final class FirstWrites {
                         .schedule(
                                 Duration.ofNanos(Math.min(decisionNanos, WAIT_MAX.toNanos())),
                                 () -> released.complete(null));
-        var unused = released.thenRun(timeout::cancel);
+        var _ = released.thenRun(timeout::cancel);
         return new DelayedAdds(new HashSet<>(), released);
     }
 

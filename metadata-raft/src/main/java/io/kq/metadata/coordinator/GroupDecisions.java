@@ -28,6 +28,7 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.heap.StoreHeap;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -204,7 +205,7 @@ public final class GroupDecisions {
             newPartitions.forEach(partition -> initialOffsets.put(partition, first));
             records.add(new OffsetsCommitted(known.group().id(), initialOffsets));
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     /**
@@ -239,10 +240,8 @@ public final class GroupDecisions {
                 }
             }
 
-            /**
-             * A member that reconnects, or replaces a static one, needs no more memory unless its
-             * subscription has changed.
-             */
+            // A member that reconnects, or replaces a static one, needs no more memory unless its
+            // subscription has changed.
             @Override
             public boolean mayGrow(ConsumerGroup group) {
                 MemberInfo info = membership.info();

@@ -75,7 +75,7 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
                                     : List.of(new OffsetsRemoved(groupId, expired)),
                             expired.size());
                 };
-        var unused =
+        var _ =
                 queue.run(removal)
                         .thenAccept(
                                 count ->
@@ -131,7 +131,7 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
     }
 
     private void delete(String groupId, Duration idleMin, Runnable onDeleted) {
-        var unused =
+        var _ =
                 queue.run(ports.decisions().expire(groupId, idleMin))
                         .thenAccept(
                                 deleted -> {

@@ -93,7 +93,7 @@ final class GroupReview {
 
     private void change(AffectedGroup group, ShardBatchBuilder batch) {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
-        var unused =
+        var _ =
                 changed.whenComplete(
                         (done, failure) -> {
                             if (failure instanceof RejectedException rejection
@@ -126,7 +126,7 @@ final class GroupReview {
         }
         stepQueued = true;
         CompletableFuture<Void> rejected = new CompletableFuture<>();
-        var unused = rejected.whenComplete((nothing, failure) -> stepQueued = false);
+        var _ = rejected.whenComplete((nothing, failure) -> stepQueued = false);
         queue.accept(
                 new ActiveCoordinator.Waiting(
                         batch -> {

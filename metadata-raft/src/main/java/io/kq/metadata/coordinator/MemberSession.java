@@ -76,7 +76,8 @@ final class MemberSession {
     }
 
     /** Attaches the member's stream, and returns the stream that this replaces, if any. */
-    Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNanos) {
+    @SuppressWarnings("ReferenceEquality")
+Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNanos) {
         MemberStream old = stream;
         stream = next;
         info = member.info();
@@ -98,7 +99,8 @@ final class MemberSession {
     }
 
     /** Starts the disconnect timer, unless the member has another stream by now. */
-    void detach(MemberStream closed, long nowNanos) {
+    @SuppressWarnings("ReferenceEquality")
+void detach(MemberStream closed, long nowNanos) {
         if (stream == closed) {
             stream = null;
             lastHeartbeatNanos = nowNanos;

@@ -230,7 +230,7 @@ final class ShardTransactions implements ShardService {
                 .takeExpired()
                 .forEach(
                         (id, transaction) -> {
-                            var unused =
+                            var _ =
                                     handle(
                                             id,
                                             new TransactionRequest.Abort(Optional.of(transaction)));

@@ -109,7 +109,7 @@ final class ShareGroups implements ShardService {
             long expiry = expiries.getOrDefault(member, now);
             deadlines.checkBy(member, expiry > now ? expiry : now + RETRY_MILLIS);
             if (expiry <= now) {
-                var unused = queue.run(new Expiry(member, now));
+                var _ = queue.run(new Expiry(member, now));
             }
         }
     }

@@ -135,7 +135,7 @@ final class TransactionCompletions {
         return written.whenComplete(
                 (done, failure) -> {
                     timeout.cancel();
-                    var unused = completion.waiting().remove(ticket);
+                    var _ = completion.waiting().remove(ticket);
                     waitingCount--;
                 });
     }
@@ -148,7 +148,7 @@ final class TransactionCompletions {
         for (Map.Entry<String, Completion> one : byId.entrySet()) {
             if (one.getValue().delivery().isDone()) {
                 String id = one.getKey();
-                var unused =
+                var _ =
                         queue.run(
                                 (image, nowMillis) ->
                                         new ShardOperation.Decided<>(

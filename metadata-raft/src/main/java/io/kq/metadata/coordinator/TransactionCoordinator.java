@@ -147,7 +147,7 @@ public final class TransactionCoordinator {
     private <R> CompletableFuture<R> call(Function<ActiveCoordinator, CompletableFuture<R>> work) {
         return loop.enqueued(
                 (coordinator, reply) -> {
-                    var unused =
+                    var _ =
                             work.apply(coordinator)
                                     .whenComplete(
                                             (value, failure) -> {

@@ -23,6 +23,7 @@ import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorNotes.Origin;
 import io.kq.protocol.scram.ScramCredential;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -183,7 +184,7 @@ public final class CopiedGrants {
                 }
             }
         }
-        return records;
+        return Collections.unmodifiableList(records);
     }
 
     private static boolean grants(AclBinding acl, String topic) {

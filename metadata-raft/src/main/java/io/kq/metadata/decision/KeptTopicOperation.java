@@ -67,7 +67,7 @@ public sealed interface KeptTopicOperation extends MetadataOperation<UUID> {
     record CheckRestore(RestoreTopic restore) implements KeptTopicOperation {
         @Override
         public Decision<UUID> decide(KeptTopicDecisions decisions, MetadataImage image, Turn turn) {
-            var unused = decisions.restore(restore, image, turn);
+            var _ = decisions.restore(restore, image, turn);
             return Decision.nothing(KeptTopicDecisions.sourceOf(restore, image).id());
         }
     }

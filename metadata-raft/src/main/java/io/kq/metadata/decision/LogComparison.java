@@ -118,7 +118,7 @@ public final class LogComparison {
     }
 
     private Comparator<Answer> byReplicaOrder() {
-        return Comparator.comparing(answer -> -partition.replicas().indexOf(answer.brokerId()));
+        return Comparator.comparingInt(answer -> -partition.replicas().indexOf(answer.brokerId()));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.kq.metadata.group;
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.protocol.SortedCopy;
 import io.kq.protocol.TopicIdPartition;
+import java.util.Collections;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -170,6 +171,6 @@ public record KnownTopics(
                         made.add(new TopicIdPartition(topic, i));
                     }
                 });
-        return made;
+        return Collections.unmodifiableSet(made);
     }
 }

@@ -230,7 +230,7 @@ final class PollingMember implements MemberStream {
         if (released.isDone()) {
             released = new CompletableFuture<>();
         }
-        var unused =
+        var _ =
                 coordinator
                         .submit(operation)
                         .whenComplete(

@@ -71,7 +71,7 @@ final class ReplicaReplacement {
         List<Integer> ranks = new ArrayList<>();
         replicas.forEach(id -> ranks.add(allowed.containsKey(id) ? id : OPEN));
         while (ranks.size() > count) {
-            ranks.remove(expendable(ranks));
+            ranks.remove(/* index */ expendable(ranks));
         }
         while (ranks.size() < count) {
             ranks.add(OPEN);

@@ -136,7 +136,7 @@ public final class TopicPlacer {
         }
         // The one with the fewest leaders leads; among equals the order of choice stays.
         Integer leader = Collections.min(taken, BY_LEADERS).id();
-        chosen.remove(leader);
+        chosen.remove(/* element */ leader);
         chosen.add(0, leader);
         ofTopic.add(chosen);
         ofAll.add(chosen);

@@ -122,7 +122,7 @@ final class CommitWatch {
         RaftClientRequest ids = emptyWrites.get();
         // No successor is named, which makes Ratis step down at once. A transfer to a successor
         // would wait for it to acknowledge the whole log.
-        var unused =
+        var _ =
                 group.getRaftServer()
                         .transferLeadershipAsync(
                                 new TransferLeadershipRequest(

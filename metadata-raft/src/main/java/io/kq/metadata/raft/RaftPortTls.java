@@ -149,7 +149,7 @@ final class RaftPortTls {
                         connection.remoteAddress());
                 // Close the socket directly, because closing the HTTP/2 channel would wait for the
                 // streams to end.
-                var unused = socket.close();
+                var _ = socket.close();
             }
         }
     }

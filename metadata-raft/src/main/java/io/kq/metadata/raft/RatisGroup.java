@@ -108,7 +108,7 @@ public final class RatisGroup {
      */
     public void announceCommitted() {
         // A failure is harmless, because the next heartbeat also carries the commit index.
-        var unused = write(Message.EMPTY);
+        var _ = write(Message.EMPTY);
     }
 
     /**

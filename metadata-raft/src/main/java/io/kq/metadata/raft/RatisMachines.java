@@ -50,7 +50,7 @@ final class RatisMachines {
 
     /** The applied state of a shard on this node, which is empty until its group is open. */
     ShardState shard(int shard) {
-        RatisStateMachine unused =
+        RatisStateMachine _ =
                 machines.computeIfAbsent(shardId(shard), id -> createMachine(shard));
         ShardState state = shards.get(shard);
         if (state == null) {

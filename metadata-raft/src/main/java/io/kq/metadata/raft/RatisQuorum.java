@@ -181,7 +181,7 @@ public final class RatisQuorum implements AutoCloseable {
     private static void schedulePeriodic(
             ScheduledExecutorService thread, Duration interval, Runnable task) {
         long millis = interval.toMillis();
-        var unused = thread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -373,7 +373,7 @@ public final class RatisQuorum implements AutoCloseable {
      */
     public void transferShards(Set<Integer> successors) {
         for (RatisShard shard : shards.values()) {
-            var unused = shard.group().transferLeadership(successors::contains);
+            var _ = shard.group().transferLeadership(successors::contains);
         }
     }
 
@@ -395,7 +395,7 @@ public final class RatisQuorum implements AutoCloseable {
     public CompletableFuture<AppliedEntry> append(MetadataBatch batch) {
         CompletableFuture<AppliedEntry> applied = metadata.append(BatchCodec.encode(batch));
         // Brokers read the metadata from any voter, so followers must apply the batch promptly.
-        var unused = applied.thenRunAsync(metadata::announceCommitted, announcements);
+        var _ = applied.thenRunAsync(metadata::announceCommitted, announcements);
         return applied;
     }
 

@@ -260,7 +260,7 @@ final class RatisStateMachine extends BaseStateMachine {
         }
         if (snapshots.isAnyDurable()) {
             // Ratis logs a purge that fails; the next one covers the same segments.
-            var unused = purge(snapshots.durableIndex());
+            var _ = purge(snapshots.durableIndex());
         }
         snapshotBegunIndex = applied.getIndex();
         bytesSinceSnapshot = 0;

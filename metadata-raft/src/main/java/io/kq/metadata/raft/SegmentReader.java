@@ -69,7 +69,7 @@ final class SegmentReader implements Closeable {
     /** Skips the remaining intact entries, and returns what follows them. */
     Tail tail() throws IOException {
         while (tail == null) {
-            byte[] unused = next();
+            byte[] _ = next();
         }
         return tail;
     }

@@ -51,6 +51,7 @@ import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.record.KeyHash;
 import io.kq.protocol.tier.TierPointer;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -265,7 +266,7 @@ public final class RestoredCluster {
                 facts.add(TierFact.Restored.of(topic.id(), lowestEpoch + EPOCHS_LEFT_OUT, ofTopic));
             }
         }
-        return facts;
+        return Collections.unmodifiableList(facts);
     }
 
     private static PartitionState state(Partition partition) {

@@ -1,6 +1,7 @@
 package io.kq.metadata.shard;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +62,7 @@ public final class GroupEviction {
                 excess = excess.minus(freed);
             }
         }
-        return evicted;
+        return Collections.unmodifiableList(evicted);
     }
 
     private static List<Candidate> candidates(ShardImage shard, long nowMillis) {

@@ -65,7 +65,7 @@ public record GroupImage(
      * @throws io.kq.protocol.RejectedException GROUP_NOT_FOUND
      */
     public void requireCommittedOffsets() {
-        var unused = group.asConsumer();
+        var _ = group.asConsumer();
     }
 
     /**

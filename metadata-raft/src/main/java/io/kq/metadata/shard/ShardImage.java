@@ -119,7 +119,7 @@ public record ShardImage(
                             new GroupTransition(before == null ? GroupImage.empty(id) : before);
                     transitions.put(id, transition);
                 }
-                var unused = record.accept(transition);
+                var _ = record.accept(transition);
             }
         }
         for (Map.Entry<String, GroupTransition> group : transitions.entrySet()) {

@@ -1,5 +1,6 @@
 package io.kq.metadata.streams;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -121,7 +122,7 @@ public final class TaskAssignor {
         for (Worker worker : assignor.workers) {
             target.put(worker.member.id(), Tasks.running(worker.active, worker.standby));
         }
-        return target;
+        return Collections.unmodifiableMap(target);
     }
 
     /** Rounds up. */

@@ -1,6 +1,7 @@
 package io.kq.metadata.transaction;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ public final class IdEviction {
             evicted.add(candidates.get(i));
             excess -= candidates.get(i).heldBytes();
         }
-        return evicted;
+        return Collections.unmodifiableList(evicted);
     }
 
     private static long evictableAtMillis(Transaction transaction) {

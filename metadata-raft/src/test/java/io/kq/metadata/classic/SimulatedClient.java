@@ -251,7 +251,7 @@ final class SimulatedClient {
 
     private static <T> CompletableFuture<T> observed(
             CompletableFuture<T> response, Consumer<T> observer) {
-        var unused = response.thenAccept(observer);
+        var _ = response.thenAccept(observer);
         return response;
     }
 
@@ -276,7 +276,7 @@ final class SimulatedClient {
                 () -> {
                     CompletableFuture<T> response = call.apply(target);
                     history.requested(response);
-                    var unused =
+                    var _ =
                             response.whenComplete(
                                     (value, failure) -> {
                                         history.check(

@@ -58,6 +58,6 @@ final class SimulatedWorld {
     }
 
     void run(Duration time) {
-        var unused = runUntil(time, () -> false);
+        var _ = runUntil(time, () -> false);
     }
 }

@@ -205,8 +205,7 @@ class MetadataSimulationTest {
                 case 0, 1 -> new DeleteTopic(name, random.nextInt(8) == 0);
                 case 2 -> new AllocateProducerIds(broker, brokerEpochs.getOrDefault(broker, 0L));
                 case 3 -> randomRules("topic-" + random.nextInt(4));
-                default -> {
-                    yield new CreateTopic(
+                default -> new CreateTopic(
                             name,
                             1 + random.nextInt(9),
                             1 + random.nextInt(4),
@@ -214,7 +213,6 @@ class MetadataSimulationTest {
                             Map.of("retention.ms", "" + random.nextInt(100)),
                             random.nextInt(8) == 0,
                             random.nextInt(8) == 0);
-                }
             };
         }
 
@@ -249,7 +247,7 @@ class MetadataSimulationTest {
         private void submit(Request request) {
             Optional<UUID> id = Optional.of(request.id());
             CompletableFuture<?> reply = quorum.active().controller.submit(id, request.operation());
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     reply.whenComplete(
                             (value, failure) -> {
                                 if (failure == null) {

@@ -81,7 +81,7 @@ final class ProbedCluster {
                 IntStream.range(0, voterCount)
                         .mapToObj(id -> new Voter(id, new UUID(7, id), "node-" + id, 1))
                         .toList();
-        var unused = first.submit(Optional.empty(), new WriteVoters(voters));
+        var _ = first.submit(Optional.empty(), new WriteVoters(voters));
         for (int id = 0; id < nodeCount; id++) {
             var unusedEpoch = first.register(SimulatedBrokers.registration(id, 1));
             loop.runDue();
@@ -183,7 +183,7 @@ final class ProbedCluster {
             applied[id] = image.index();
         }
         if (controller != null && !frozen.contains(id) && reaches(id, controllerId)) {
-            var unused =
+            var _ =
                     controller.heartbeat(
                             id, image.broker(id).orElseThrow().brokerEpoch(), applied[id], false);
         }

@@ -77,7 +77,7 @@ class TakeoverTest {
     void brokersThatArriveBeforeTheirDialAreNotDialled() {
         quorum.elect(0, false);
         for (int id = 0; id < BROKERS; id++) {
-            var unused = brokers.controller().register(SimulatedBrokers.registration(id, 1));
+            var _ = brokers.controller().register(SimulatedBrokers.registration(id, 1));
         }
         quorum.settle();
         assertThat(quorum.probed).hasSize(Takeover.CONCURRENT_DIALS_MAX);

@@ -106,7 +106,7 @@ final class ClassicClient {
         JoinRequest request =
                 new JoinRequest("g", protocolType, member, name, version, "", settings);
         joined = shard.coordinator.classic().join(request);
-        var unused =
+        var _ =
                 joined.thenAccept(
                         response -> {
                             memberId = response.memberId();
@@ -140,7 +140,7 @@ final class ClassicClient {
     /** Lets time pass, with a heartbeat every second. */
     void heartbeatFor(Duration time) {
         for (long left = time.toMillis(); left > 0; left -= 1_000) {
-            var unused = heartbeat();
+            var _ = heartbeat();
             shard.pass(Duration.ofMillis(Math.min(left, 1_000)));
         }
     }

@@ -58,7 +58,7 @@ class ClassicOffsetsTest {
         assertThat(a.commit(2)).as("before it rejoins").isEqualTo(GroupError.NONE);
         a.join();
         assertThat(a.commit(3)).isEqualTo(GroupError.REBALANCE_IN_PROGRESS);
-        var unused = a.sync(a, b);
+        var _ = a.sync(a, b);
         a.generation--;
         assertThat(a.commit(4)).isEqualTo(GroupError.ILLEGAL_GENERATION);
         assertThat(c.commit(5)).as("not a member").isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
@@ -78,7 +78,7 @@ class ClassicOffsetsTest {
     @Test
     void aCommitBehindItsMembersRemovalInTheSameEntryIsRejected() {
         stabilize(a, b);
-        var unused = shard.coordinator.classic().leave("g", List.of(a.identity()));
+        var _ = shard.coordinator.classic().leave("g", List.of(a.identity()));
         CompletableFuture<CommitOutcome> late = a.sendCommit(A0, 1);
         shard.loop.runDue();
 
@@ -182,7 +182,7 @@ class ClassicOffsetsTest {
         assertThat(committed(released)).isEqualTo(-1);
 
         a.generation = 2;
-        var unused = a.sendCommit(released, 3);
+        var _ = a.sendCommit(released, 3);
         assertThat(b.commit(4)).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
         assertThat(committed(released)).isEqualTo(3);
     }
@@ -281,7 +281,7 @@ class ClassicOffsetsTest {
         TopicIdPartition left = new TopicIdPartition(new UUID(7, 7), 0);
         shard.creates("left", new Topic(left.topicId(), 1));
         for (TopicIdPartition partition : List.of(A0, idle, left)) {
-            var unused = a.sendCommit(partition, 1);
+            var _ = a.sendCommit(partition, 1);
         }
         shard.pass(SimulatedShard.RETENTION.minusMinutes(1));
         assertThat(a.commit(2)).isEqualTo(GroupError.NONE);

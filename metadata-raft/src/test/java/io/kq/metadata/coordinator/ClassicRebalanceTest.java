@@ -119,7 +119,7 @@ class ClassicRebalanceTest {
         assertThat(a.response().generation()).isEqualTo(2);
         assertThat(b.join().response().error()).isEqualTo(GroupError.UNKNOWN_MEMBER_ID);
 
-        var unused = a.sync(a);
+        var _ = a.sync(a);
         c.version = 4;
         c.join();
         assertThat(a.join().joined).isNotDone();
@@ -265,7 +265,7 @@ class ClassicRebalanceTest {
         stabilize(a);
         b.join();
         a.heartbeatFor(REBALANCE.plus(TICKS));
-        var unused = b.sync(b);
+        var _ = b.sync(b);
 
         c.join();
         b.heartbeatFor(REBALANCE.plus(TICKS));
@@ -377,7 +377,7 @@ class ClassicRebalanceTest {
     void aCoordinatorWithoutAMajoritySendsHeartbeatsElsewhere() {
         stabilize(a);
         shard.stalls();
-        var unused = a.sendCommit(A0, 1);
+        var _ = a.sendCommit(A0, 1);
         shard.pass(Duration.ofSeconds(3));
 
         CompletableFuture<GroupError> heartbeat =

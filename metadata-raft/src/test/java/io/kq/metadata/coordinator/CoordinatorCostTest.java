@@ -102,7 +102,7 @@ class CoordinatorCostTest {
 
     /** An operation that needs an entry and takes this long to decide. */
     private void submitTaking(Duration time) {
-        var unused =
+        var _ =
                 shard.coordinator.submit(
                         ShardOperation.read(
                                 image -> {

@@ -153,7 +153,7 @@ class CoordinatorLoopTest {
     void largeBatchBrieflyDelaysTheNextEntry() {
         leads();
         for (int i = 0; i < 101; i++) {
-            var unused = count("g");
+            var _ = count("g");
         }
         commit();
         commit();
@@ -163,7 +163,7 @@ class CoordinatorLoopTest {
         loop.runDue();
         commit();
         assertThat(next).isCompletedWithValue(102L);
-        var unused = count("g");
+        var _ = count("g");
         assertThat(batches).hasSize(4);
     }
 

@@ -29,7 +29,7 @@ class GroupCommitTest {
     }
 
     private void requestInALoop(Duration turnaround) {
-        var unused =
+        var _ =
                 request()
                         .thenRun(
                                 () -> {

@@ -57,7 +57,7 @@ class GroupDecisionsTest {
     /** Whether it changed anything. */
     private boolean changes(GroupOperation<?> operation) {
         ShardImage before = image;
-        var unused = decide(operation);
+        var _ = decide(operation);
         return !image.equals(before);
     }
 

@@ -148,7 +148,7 @@ class MemberSessionsTest {
     void expiredMemberIsRemovedOnceTheQuorumRecovers() {
         SimulatedMember member = SimulatedMember.join(shard, "m1");
         shard.stalls();
-        var unused = shard.coordinator.submit(ShardOperation.read(image -> 0));
+        var _ = shard.coordinator.submit(ShardOperation.read(image -> 0));
         shard.pass(Duration.ofSeconds(3));
         member.breaks();
         shard.pass(Duration.ofSeconds(3));
@@ -165,7 +165,7 @@ class MemberSessionsTest {
         first.breaks();
         shard.pass(Duration.ofMillis(900));
         shard.stalls();
-        var unused = shard.coordinator.submit(ShardOperation.read(image -> 0));
+        var _ = shard.coordinator.submit(ShardOperation.read(image -> 0));
         shard.pass(Duration.ofMillis(300));
         SimulatedMember anew = SimulatedMember.join(shard, "m1");
         shard.answers();

@@ -53,7 +53,7 @@ class MemberTransactionsTest {
     }
 
     private void end(boolean commit) {
-        var unused =
+        var _ =
                 shard.coordinator
                         .transactions()
                         .writeMarker("g", new Marker(TRANSACTION, (short) 1, commit, true));

@@ -105,7 +105,7 @@ class PatternCostTest {
     void newTopicReachesMoreGroupsThanOneTurnTakes() {
         List<String> groups = IntStream.range(0, 600).mapToObj(i -> "g" + i).toList();
         for (String group : groups) {
-            var unused = submitJoin(group, "m", Set.of(), "wanted-.*|" + group);
+            var _ = submitJoin(group, "m", Set.of(), "wanted-.*|" + group);
         }
         shard.pass(Duration.ofMillis(100));
         int entries = shard.entries;
@@ -119,7 +119,7 @@ class PatternCostTest {
     @Test
     void slowAssignmentsAreSpreadOverTurnsWithoutBeingOvertaken() {
         for (int i = 0; i < 3; i++) {
-            var unused =
+            var _ =
                     shard.coordinator.submit(
                             shard.decisions.join(
                                     new Membership(
@@ -140,7 +140,7 @@ class PatternCostTest {
     @Test
     void groupHasAtMostAHundredPatterns() {
         for (int i = 0; i < 100; i++) {
-            var unused = submitJoin("g", "m" + i, Set.of(), "p" + i);
+            var _ = submitJoin("g", "m" + i, Set.of(), "p" + i);
         }
         assertThat(errorOf(join("g", "more", "another"))).isEqualTo(ErrorCode.LIMIT_EXCEEDED);
         assertThat(join("g", "more", "p7").isCompletedExceptionally()).isFalse();

@@ -321,7 +321,7 @@ class PollingMembersTest {
         TopicIdPartition left = new TopicIdPartition(new UUID(0, 2), 0);
         shard.creates("b", new Topic(left.topicId(), 1));
         Commit commit = new Commit(1, -1, "");
-        var unused =
+        var _ =
                 shard.coordinator.submit(
                         shard.decisions.setOffsets("g", Map.of(A0, commit, left, commit), false));
         shard.loop.runDue();

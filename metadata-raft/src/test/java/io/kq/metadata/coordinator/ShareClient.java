@@ -78,7 +78,7 @@ final class ShareClient {
     }
 
     void leave() {
-        var unused = send(ShareHeartbeat.LEAVE);
+        var _ = send(ShareHeartbeat.LEAVE);
         stop();
     }
 

@@ -154,7 +154,7 @@ class ShareGroupsSimulationTest {
             ShareGroup before = shard.image.shareGroupOrEmpty("g");
             ShareGroupCoordinator coordinator = shard.coordinator.shareGroups();
             Topic topic = shard.topics.get(name);
-            var unused =
+            var _ =
                     topic != null && random.nextBoolean()
                             ? coordinator.reset(
                                     new ShareReset(

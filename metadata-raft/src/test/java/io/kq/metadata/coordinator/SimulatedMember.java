@@ -75,7 +75,7 @@ final class SimulatedMember implements MemberStream {
     }
 
     void releases() {
-        var unused = shard.coordinator.submit(shard.decisions.released("g", id, state().version()));
+        var _ = shard.coordinator.submit(shard.decisions.released("g", id, state().version()));
         shard.loop.runDue();
     }
 

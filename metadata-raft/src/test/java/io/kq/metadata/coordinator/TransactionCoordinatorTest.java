@@ -119,7 +119,7 @@ class TransactionCoordinatorTest implements TransactionPorts {
 
     /** Commits without waiting for the response. Returns the producer's next epoch. */
     private ProducerEpoch decideCommit(String id) {
-        var unused = submit(id, new End(open(id, PARTITION).producer(), true, true));
+        var _ = submit(id, new End(open(id, PARTITION).producer(), true, true));
         return shard.image.transactions().get(id).orElseThrow().status().producer();
     }
 
@@ -367,7 +367,7 @@ class TransactionCoordinatorTest implements TransactionPorts {
     void aLoneProducersCommitDoesNotWaitAfterItsEnlistments() {
         ProducerEpoch producer = afterTwoPartitions();
         shard.stalls();
-        var unused = submit("t", new Add(producer, PARTITION, false));
+        var _ = submit("t", new Add(producer, PARTITION, false));
         CompletableFuture<TransactionStatus> open =
                 submit("t", new Add(producer, OTHER_PARTITION, false));
         shard.clock.advance(Duration.ofMillis(10));

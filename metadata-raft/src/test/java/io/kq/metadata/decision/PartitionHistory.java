@@ -72,7 +72,7 @@ final class PartitionHistory {
 
     PartitionHistory(long seed) {
         random = new Random(seed);
-        REPLICAS.forEach(unused -> versions.add(new ArrayList<>(List.of(Log.BLANK))));
+        REPLICAS.forEach(_ -> versions.add(new ArrayList<>(List.of(Log.BLANK))));
         for (int steps = random.nextInt(80); steps > 0; steps--) {
             step(random.nextInt(REPLICAS.size()));
         }

@@ -53,7 +53,7 @@ class TopicPlacerTest {
         }
         Integer leader =
                 Collections.min(chosen.subList(0, Math.min(replicas, active.size())), byLeaders);
-        chosen.remove(leader);
+        chosen.remove(/* element */ leader);
         chosen.add(0, leader);
         return chosen;
     }

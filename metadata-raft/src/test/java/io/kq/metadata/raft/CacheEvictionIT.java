@@ -52,7 +52,7 @@ class CacheEvictionIT {
             eventually(
                     "the stop waits for the lock",
                     () -> stacks("").anyMatch(stack -> waitsForLock(stack, "close")));
-            var unused = log.appendEntry(firstOfNextTerm(log.getLastEntryTermIndex()));
+            var _ = log.appendEntry(firstOfNextTerm(log.getLastEntryTermIndex()));
             eventually(
                     "the eviction thread has ended or waits behind the stop",
                     () ->

@@ -89,7 +89,7 @@ class SilentVoterIT {
     private static void append(RatisQuorum leader) throws Exception {
         long term = leader.metadata().readyTerm().orElseThrow();
         long sequence = leader.image().cluster().lastBatchSequence() + 1;
-        var unused =
+        var _ =
                 leader.append(
                                 new MetadataBatch(
                                         term,

@@ -12,6 +12,7 @@ import io.kq.protocol.schema.SchemaReference;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.protocol.schema.VersionState;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ final class SchemaLines {
                                                                     one.subject(),
                                                                     one.version())));
                         });
-        return fields;
+        return Collections.unmodifiableList(fields);
     }
 
     /** Throws IllegalArgumentException or IndexOutOfBoundsException for other fields. */

@@ -4,6 +4,7 @@ import io.kq.protocol.RejectedException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -302,7 +303,7 @@ public final class RecordReader {
             position += Math.max(0, length);
         }
         position = after;
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     /** A copy of the current record's last header with this name. The others are not copied. */

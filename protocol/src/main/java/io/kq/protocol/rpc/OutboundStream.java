@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -152,7 +153,7 @@ final class OutboundStream extends InputStream implements KnownLength, Drainable
                 lenders.add(packed);
             }
             all = true;
-            return lent;
+            return Collections.unmodifiableList(lent);
         } finally {
             if (!all) {
                 lenders.forEach(Payload::sent);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kq.schema.format.Reasons;
 import io.kq.schema.format.WorkBudget;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -127,7 +128,7 @@ final class JsonCompatibility {
                 addAll(findings, holds(new Claim(reader, union, writer)));
             }
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     static boolean isFalse(JsonNode schema) {

@@ -3,6 +3,7 @@ package io.kq.schema.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kq.schema.format.JsonTrees;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -68,7 +69,7 @@ final class KeywordRules {
             contents.compareProperties();
         }
         compareConditions();
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     /** A set that has {@code number} also has {@code integer}. */

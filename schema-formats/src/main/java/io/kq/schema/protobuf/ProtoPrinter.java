@@ -113,7 +113,7 @@ final class ProtoPrinter {
     private String body(DescriptorProto message) {
         TypeOrder types = new TypeOrder(message.getNestedTypeList(), this::message);
         Map<Integer, List<FieldDescriptorProto>> byOneof =
-                order(message.getFieldList(), Comparator.comparing(FieldDescriptorProto::getNumber))
+                order(message.getFieldList(), Comparator.comparingInt(FieldDescriptorProto::getNumber))
                         .stream()
                         .collect(
                                 Collectors.groupingBy(
@@ -178,7 +178,7 @@ final class ProtoPrinter {
         List<FieldDescriptorProto> inTypeOrder =
                 order(
                         fields,
-                        Comparator.comparing(
+                        Comparator.comparingInt(
                                 field -> MapEntries.isGroup(field) ? types.position(field) : -1));
         return placed(
                 groups(fields, types),
@@ -320,7 +320,7 @@ final class ProtoPrinter {
                         + each(
                                 order(
                                         values.subList(1, values.size()),
-                                        Comparator.comparing(EnumValueDescriptorProto::getNumber)),
+                                        Comparator.comparingInt(EnumValueDescriptorProto::getNumber)),
                                 line));
     }
 

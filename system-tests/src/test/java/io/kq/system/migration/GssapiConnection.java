@@ -10,8 +10,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.Callable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,9 +42,8 @@ final class GssapiConnection implements AutoCloseable {
     @SuppressWarnings("ArrayRecordComponent")
     record Exchange(SaslClient client, byte[] ticket) {
 
-        static Exchange of(Subject subject, String service, @Nullable String authorizationId)
-                throws PrivilegedActionException {
-            PrivilegedExceptionAction<Exchange> start =
+        static Exchange of(Subject subject, String service, @Nullable String authorizationId) {
+            Callable<Exchange> start =
                     () -> {
                         SaslClient client =
                                 Sasl.createSaslClient(
@@ -57,7 +55,7 @@ final class GssapiConnection implements AutoCloseable {
                                         null);
                         return new Exchange(client, client.evaluateChallenge(new byte[0]));
                     };
-            return Subject.doAs(subject, start);
+            return Subject.callAs(subject, start);
         }
     }
 

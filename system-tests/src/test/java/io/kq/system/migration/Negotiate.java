@@ -11,8 +11,7 @@ import io.kq.protocol.kerberos.KerberosTokens;
 import io.kq.protocol.rpc.CallHeaders;
 import io.kq.v1.ClusterServiceGrpc;
 import io.kq.v1.GetMetadataRequest;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.Callable;
 import java.util.Base64;
 import javax.security.auth.Subject;
 import org.ietf.jgss.GSSContext;
@@ -26,9 +25,8 @@ final class Negotiate {
     private Negotiate() {}
 
     /** A new token for a service on localhost. gRPC needs the channel binding. */
-    static byte[] token(Subject client, String service, Oid mechanism, boolean hasBinding)
-            throws PrivilegedActionException {
-        PrivilegedExceptionAction<byte[]> create =
+    static byte[] token(Subject client, String service, Oid mechanism, boolean hasBinding) {
+        Callable<byte[]> create =
                 () -> {
                     GSSManager manager = GSSManager.getInstance();
                     GSSName name =
@@ -40,7 +38,7 @@ final class Negotiate {
                     }
                     return context.initSecContext(new byte[0], 0, 0);
                 };
-        return Subject.doAs(client, create);
+        return Subject.callAs(client, create);
     }
 
     static String header(byte[] token) {

@@ -75,7 +75,7 @@ final class BalancerTerm {
         if (over) {
             return;
         }
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 completedFuture(ports.image().get())
                         .thenCompose(this::step)
                         .whenCompleteAsync(

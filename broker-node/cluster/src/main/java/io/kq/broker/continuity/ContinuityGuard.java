@@ -169,7 +169,7 @@ public final class ContinuityGuard implements AutoCloseable {
         peers.removeIf(peer -> peer.nodeId() == now.nodeId());
         for (Peer peer : peers) {
             if (inFlight.add(peer)) {
-                var unused =
+                var _ =
                         network.exchange(peer, status())
                                 .thenAccept(reply -> loop.submit(() -> onReply(peer, reply)))
                                 .whenComplete(

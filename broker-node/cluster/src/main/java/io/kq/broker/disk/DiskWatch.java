@@ -206,7 +206,7 @@ public final class DiskWatch {
 
     /** A node that does not respond, or is too old to, is no evidence. */
     private void exchange(int id, DiskReport report, long now) {
-        var unused =
+        var _ =
                 host.exchange(id, report, EXCHANGE_INTERVAL)
                         .thenApply(latency -> new Response(latency, now))
                         .thenAccept(response -> loop.submit(() -> responses.put(id, response)));

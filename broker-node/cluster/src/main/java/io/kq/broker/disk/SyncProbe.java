@@ -39,7 +39,7 @@ public final class SyncProbe implements AutoCloseable {
         this.alone = alone;
         this.clock = clock;
         this.history = new SyncHistory(directory.toString());
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         this::probe, 0, INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -117,7 +117,7 @@ public final class VoterLocator {
         contact.announced = announced;
         Optional<HostPort> elsewhere =
                 announced.map(Voter::nodeAddress).filter(at -> !at.equals(voter.nodeAddress()));
-        var unused =
+        var _ =
                 ask(voter, voter.nodeAddress())
                         .thenCompose(
                                 found ->

@@ -80,7 +80,7 @@ public final class Neighbours {
                 .forEach(
                         (id, address) -> {
                             if (id != selfId()) {
-                                var unused = directory.identify(address).thenAccept(onAnswer);
+                                var _ = directory.identify(address).thenAccept(onAnswer);
                             }
                         });
     }

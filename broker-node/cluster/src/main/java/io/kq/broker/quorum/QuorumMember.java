@@ -173,7 +173,7 @@ public final class QuorumMember {
                     this.followings = followings;
                     leaderSeenNanos = clock.nanoTime();
                     if (voter == null) {
-                        var unused = follow(followings).thenRun(() -> caughtUp.complete(null));
+                        var _ = follow(followings).thenRun(() -> caughtUp.complete(null));
                         resumeJoining();
                     } else {
                         caughtUp.complete(null);
@@ -480,7 +480,7 @@ public final class QuorumMember {
             detach = null;
         }
         if (following == null && followings != null) {
-            var unused = follow(followings);
+            var _ = follow(followings);
         }
     }
 

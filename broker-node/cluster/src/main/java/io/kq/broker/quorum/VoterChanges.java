@@ -110,7 +110,7 @@ public final class VoterChanges {
         CompletableFuture<ChangedVoters> result = new CompletableFuture<>();
         loop.submit(
                 () -> {
-                    var unused =
+                    var _ =
                             outcomeOf(kind, voterId)
                                     .whenComplete(
                                             (changed, failure) -> {
@@ -145,7 +145,7 @@ public final class VoterChanges {
         } catch (RejectedException refusal) {
             change = CompletableFuture.failedFuture(refusal);
         }
-        var unused =
+        var _ =
                 change.whenComplete(
                         (changed, failure) -> {
                             if (failure == null) {

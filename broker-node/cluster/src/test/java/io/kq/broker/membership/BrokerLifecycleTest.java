@@ -150,7 +150,7 @@ class BrokerLifecycleTest {
     }
 
     private void becomeActive() {
-        var unused = lifecycle.start();
+        var _ = lifecycle.start();
         loop.runDue();
         metadata.elect(0, 1);
         loop.runDue();
@@ -381,7 +381,7 @@ class BrokerLifecycleTest {
 
     @Test
     void heartbeatRateDoesNotGrowWhileItStaysFenced() {
-        var unused = lifecycle.start();
+        var _ = lifecycle.start();
         loop.runDue();
         metadata.elect(0, 1);
         loop.runDue();

@@ -66,7 +66,7 @@ class MetadataFollowerTest {
 
     @BeforeEach
     void start() {
-        var unused = follower.start();
+        var _ = follower.start();
         loop.runDue();
     }
 

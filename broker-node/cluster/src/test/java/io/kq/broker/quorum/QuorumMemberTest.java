@@ -156,7 +156,7 @@ class QuorumMemberTest {
     }
 
     private void run() {
-        var unused = member.run(Feed::new);
+        var _ = member.run(Feed::new);
         loop.runDue();
     }
 

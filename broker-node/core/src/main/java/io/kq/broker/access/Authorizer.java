@@ -46,7 +46,8 @@ public final class Authorizer {
     }
 
     /** What decisions rest on: as long as it is the same object, they are the same. */
-    public Object version() {
+    @SuppressWarnings("ReferenceEquality")
+public Object version() {
         Object acls = rules.get();
         boolean groups = groupsEnabled.getAsBoolean();
         boolean ranges = rangesEnabled.getAsBoolean();

@@ -179,7 +179,7 @@ public final class Birth {
         }
         for (Peer peer : config.peers()) {
             if (peer.nodeId() != config.nodeId() && inFlight.add(peer.nodeId())) {
-                var unused =
+                var _ =
                         voters.identify(peer.address())
                                 .whenComplete(
                                         (said, failure) ->

@@ -54,7 +54,7 @@ public record ConfigType<T>(String name, String range, Function<String, T> parse
     /** The end of the range that a number exceeds, without a unit; empty for any other text. */
     Optional<Long> exceededLimit(String text) {
         try {
-            T unused = parser.apply(text);
+            T _ = parser.apply(text);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return e instanceof OutOfRangeException out ? Optional.of(out.limit) : Optional.empty();

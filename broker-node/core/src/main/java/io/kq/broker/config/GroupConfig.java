@@ -120,7 +120,7 @@ public enum GroupConfig {
     }
 
     private static String offsetReset(String text) {
-        OffsetReset unused = OffsetReset.parse(text);
+        OffsetReset _ = OffsetReset.parse(text);
         return text;
     }
 

@@ -126,7 +126,7 @@ public final class KerberosNames {
         Pattern pattern = pattern(from);
         try {
             // The empty alternative matches, so the replacement is expanded once before any login.
-            String unused = Pattern.compile("|" + from).matcher("").replaceAll(to);
+            String _ = Pattern.compile("|" + from).matcher("").replaceAll(to);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
                     "has the invalid replacement '" + to + "': " + e.getMessage(), e);

@@ -86,7 +86,7 @@ public final class PrincipalRules {
         String usable = quoteMissingGroups(replacement, pattern.matcher("").groupCount());
         try {
             // The empty alternative matches, so the replacement is expanded once before any login.
-            String unused = Pattern.compile("|" + regex).matcher("").replaceAll(usable);
+            String _ = Pattern.compile("|" + regex).matcher("").replaceAll(usable);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
                     "has the invalid replacement '" + replacement + "': " + e.getMessage(), e);

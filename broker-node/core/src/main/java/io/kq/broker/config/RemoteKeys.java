@@ -157,7 +157,7 @@ public final class RemoteKeys {
                     "set both, or neither for the credentials that the AWS SDK finds");
         }
         checkCredentialsFile(settings);
-        var unused = trusted(settings);
+        var _ = trusted(settings);
         if (!ObjectStores.canOpen(url.get())) {
             throw config(
                     "INVALID_CONFIG",

@@ -60,7 +60,7 @@ final class SettingDoubts {
 
     private static boolean accepts(ConfigKey<?> key, String text) {
         try {
-            Object unused = key.type().parser().apply(text);
+            Object _ = key.type().parser().apply(text);
             return true;
         } catch (IllegalArgumentException e) {
             return false;

@@ -8,6 +8,7 @@ import io.kq.runtime.text.Property;
 import io.kq.runtime.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +96,7 @@ public record SettingsFile(
         }
         Map<String, String> values = new HashMap<>();
         read.stringPropertyNames().forEach(key -> values.put(key, read.getProperty(key)));
-        return values;
+        return Collections.unmodifiableMap(values);
     }
 
     /** Leaves out the values, which may be secrets. */

@@ -77,7 +77,7 @@ public final class ClientWatch {
             timers.schedule(INTERVAL, () -> run(scans, timers));
             return;
         }
-        var unused =
+        var _ =
                 scans.run(() -> isOutage(voter.get()))
                         .thenCompose(outage -> sample(voter.get(), outage))
                         .whenComplete(

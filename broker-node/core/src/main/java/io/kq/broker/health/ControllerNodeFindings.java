@@ -2,6 +2,7 @@ package io.kq.broker.health;
 
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,7 +36,7 @@ final class ControllerNodeFindings {
                 findings.add(notVoter(node.id()));
             }
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     /** The metadata lists no voters for a moment after bootstrap. */

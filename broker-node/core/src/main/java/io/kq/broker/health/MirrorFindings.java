@@ -5,6 +5,7 @@ import io.kq.protocol.mirror.MirrorDescription;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorPartition;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -159,7 +160,7 @@ public final class MirrorFindings {
                             describe,
                             "kq mirror resume " + mirror));
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private static Optional<String> failure(MirrorDescription mirror, Duration syncingFor) {

@@ -1,5 +1,6 @@
 package io.kq.broker.health;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,7 @@ final class QuorumFindings {
                             "An even number tolerates no more failures than one voter fewer.",
                             "use 1, 3 or 5 voters: kq cluster add-voter, or remove-voter"));
         }
-        return findings;
+        return Collections.unmodifiableList(findings);
     }
 
     private static Finding noController(RaftGroupHealth quorum) {

@@ -48,7 +48,7 @@ public final class ReplicationWatch {
 
     /** Samples until {@code timers} is closed. */
     public void run(Scans scans, EventLoop timers) {
-        var unused =
+        var _ =
                 scans.run(this::sample)
                         .whenComplete(
                                 (age, failure) -> {

@@ -45,7 +45,7 @@ final class TicketBudget {
     synchronized void charge(String address, boolean isAccepted, long nowNanos) {
         TokenBucket share =
                 shares.computeIfAbsent(
-                        address, unused -> new TokenBucket(SHARE_PER_SECOND, BURST, nowNanos));
+                        address, _ -> new TokenBucket(SHARE_PER_SECOND, BURST, nowNanos));
         if (shares.size() > ADDRESSES_MAX) {
             shares.remove(shares.keySet().iterator().next());
         }

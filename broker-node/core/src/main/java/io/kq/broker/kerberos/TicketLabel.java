@@ -70,7 +70,7 @@ record TicketLabel(String service, int keyVersion, ByteBuffer authenticator) {
 
     private static ByteBuffer afterMechanism(ByteBuffer token) {
         ByteBuffer in = enter(token, GSS_TOKEN);
-        ByteBuffer unused = enter(in, OID);
+        ByteBuffer _ = enter(in, OID);
         return in;
     }
 

@@ -9,8 +9,6 @@ import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.runtime.Clock;
 import io.kq.runtime.TokenBucket;
 import java.nio.ByteBuffer;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -18,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -163,7 +163,7 @@ public final class TicketVerifier {
             byte[] token,
             String address,
             TicketBudget budget,
-            PrivilegedExceptionAction<T> action) {
+            Callable<T> action) {
         List<KerberosKey> current = keys.current();
         if (current.isEmpty()) {
             throw warned(
@@ -179,23 +179,29 @@ public final class TicketVerifier {
         checkBudget(budget, address);
         boolean isAccepted = false;
         try {
-            // The JDK takes an acceptor's keys from the current subject.
-            T result =
-                    Subject.doAs(
-                            new Subject(true, Set.of(KEYLESS), Set.of(), Set.copyOf(current)),
-                            action);
+            T result = withKeys(current, action);
             used.ifPresent(tokens -> tokens.use(label.authenticator(), clock.epochMillis()));
             isAccepted = true;
             return result;
         } catch (RejectedException usedOrUnrecorded) {
             throw warned(usedOrUnrecorded);
-        } catch (PrivilegedActionException | RuntimeException failure) {
+        } catch (RuntimeException failure) {
             // The JDK's parsers throw unchecked exceptions for some malformed tokens.
             keys.noteFailed(label, clock.nanoTime());
             RejectedException rejection = TicketRejection.of(failure, label, current);
             throw rejection.code().isRetriable() ? warned(rejection) : rejection;
         } finally {
             budget.charge(address, isAccepted, clock.nanoTime());
+        }
+    }
+
+    /** The JDK takes an acceptor's keys from the current subject. */
+    private static <T> T withKeys(List<KerberosKey> keys, Callable<T> action) {
+        try {
+            return Subject.callAs(
+                    new Subject(true, Set.of(KEYLESS), Set.of(), Set.copyOf(keys)), action);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : e;
         }
     }
 

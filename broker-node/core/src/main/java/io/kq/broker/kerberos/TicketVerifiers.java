@@ -98,7 +98,7 @@ public final class TicketVerifiers implements AutoCloseable {
 
     /** Checks the files as {@link #open} does, also those of several nodes in one JVM. */
     public static void check(Settings settings, SecuredListeners listeners) {
-        TicketVerifiers unused = read(settings, listeners, Optional.empty(), Clock.system());
+        TicketVerifiers _ = read(settings, listeners, Optional.empty(), Clock.system());
     }
 
     private static TicketVerifiers read(

@@ -43,7 +43,7 @@ final class HeldConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        var unused = ctx.close();
+        var _ = ctx.close();
     }
 
     @Override
@@ -53,7 +53,7 @@ final class HeldConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void retryLater(ChannelHandlerContext ctx) {
-        var unused =
+        var _ =
                 ctx.executor()
                         .schedule(
                                 () -> retry(ctx), RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
@@ -73,7 +73,7 @@ final class HeldConnection extends ChannelInboundHandlerAdapter {
         } else if (--retriesLeft > 0) {
             retryLater(ctx);
         } else {
-            var unused = ctx.close();
+            var _ = ctx.close();
         }
     }
 }

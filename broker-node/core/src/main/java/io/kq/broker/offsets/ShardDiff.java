@@ -112,7 +112,8 @@ final class ShardDiff {
     }
 
     /** Images share what has not changed. */
-    private static boolean isSame(Object one, Object other) {
+    @SuppressWarnings("ReferenceEquality")
+private static boolean isSame(Object one, Object other) {
         return one == other;
     }
 

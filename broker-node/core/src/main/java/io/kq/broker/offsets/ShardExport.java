@@ -257,7 +257,7 @@ final class ShardExport {
 
     private <T> void call(CompletableFuture<T> call, Consumer<T> next) {
         busy = true;
-        var unused =
+        var _ =
                 call.whenComplete(
                         (result, failure) ->
                                 environment.loop().submit(() -> completed(result, failure, next)));

@@ -90,7 +90,8 @@ public final class Spender implements AutoCloseable {
     }
 
     /** The quotas are one object until they change: no message pays for looking into them. */
-    private static boolean isSame(Object one, Object other) {
+    @SuppressWarnings("ReferenceEquality")
+private static boolean isSame(Object one, Object other) {
         return one == other;
     }
 

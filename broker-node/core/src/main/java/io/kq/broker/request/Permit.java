@@ -26,7 +26,8 @@ public final class Permit {
      *
      * @throws io.kq.protocol.RejectedException as {@link RequestContext#require}
      */
-    public void require() {
+    @SuppressWarnings("ReferenceEquality")
+public void require() {
         Object now = context.aclVersion();
         if (now != version) {
             context.require(operation, resource);

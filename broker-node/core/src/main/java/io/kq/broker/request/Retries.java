@@ -74,7 +74,7 @@ public final class Retries<A> {
         } catch (RuntimeException e) {
             attempt = CompletableFuture.failedFuture(e);
         }
-        var unused =
+        var _ =
                 attempt.whenComplete(
                         (response, failure) -> {
                             if (failure == null) {

@@ -201,7 +201,7 @@ public final class SingleBrokerClaim {
         while (true) {
             LockSupport.parkNanos(RENEWAL_INTERVAL.toNanos());
             try {
-                var unused = tryClaim(new InetSocketAddress(host, port));
+                var _ = tryClaim(new InetSocketAddress(host, port));
             } catch (StartRefusedException refused) {
                 log.error(
                         "Failed to keep the claim in ZooKeeper: another broker has formed a second"

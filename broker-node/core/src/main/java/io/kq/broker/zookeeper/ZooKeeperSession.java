@@ -51,7 +51,7 @@ final class ZooKeeperSession implements AutoCloseable {
         request.writeInt(PASSWORD_BYTES);
         request.write(new byte[PASSWORD_BYTES]);
         request.writeBoolean(false); // not read-only
-        var unused = exchange();
+        var _ = exchange();
     }
 
     boolean isConnected() {
@@ -80,7 +80,7 @@ final class ZooKeeperSession implements AutoCloseable {
             begin(SET_DATA, path);
             write(value);
             request.writeInt(-1); // any version
-            var unused = call(OK);
+            var _ = call(OK);
         }
     }
 
@@ -98,7 +98,7 @@ final class ZooKeeperSession implements AutoCloseable {
         write("world");
         write("anyone");
         request.writeInt(lifetime == Lifetime.EPHEMERAL ? 1 : 0);
-        var unused = call(NODE_EXISTS);
+        var _ = call(NODE_EXISTS);
         return read(path);
     }
 

@@ -152,7 +152,7 @@ class AuditEventTest {
                             "",
                             "UNAUTHENTICATED");
             strangers += repeats.isNews(stranger, 0) ? 1 : 0;
-            boolean unused = repeats.isNews(denied("bob", "topic:" + i), 0);
+            boolean _ = repeats.isNews(denied("bob", "topic:" + i), 0);
         }
         assertThat(strangers).isEqualTo(Repeats.EVENTS_MAX);
         assertThat(repeats.isNews(denied("mallory", "topic:orders"), 0)).isTrue();

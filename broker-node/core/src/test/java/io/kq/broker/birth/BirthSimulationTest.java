@@ -133,7 +133,7 @@ class BirthSimulationTest {
                 HostPort address, String clusterId, List<Voter> voters, int founderId) {
             SimulatedNode other = world.at(address);
             if (other.birth != null && !world.loses()) {
-                CompletableFuture<Optional<String>> unused =
+                CompletableFuture<Optional<String>> _ =
                         other.birth.onFounded(clusterId, voters, founderId);
             }
         }

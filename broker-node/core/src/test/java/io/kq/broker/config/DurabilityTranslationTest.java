@@ -99,7 +99,7 @@ class DurabilityTranslationTest {
     void valueOutOfRangeBecomesTheNearest(String kafkas, String own) throws IOException {
         Translated translated = translate(kafkas);
 
-        var unused = translated.resolve();
+        var _ = translated.resolve();
         assertThat(translated.text()).contains(own, "nearest valid value");
     }
 

@@ -18,7 +18,7 @@ class KafkaTranslationTest {
     /** The settings of the translation, which a node has to accept. */
     private static List<String> settings(String text) throws IOException {
         Translated translated = Translated.of(text);
-        var unused = translated.resolve();
+        var _ = translated.resolve();
         return translated.settings();
     }
 

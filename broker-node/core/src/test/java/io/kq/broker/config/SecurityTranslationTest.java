@@ -40,7 +40,7 @@ class SecurityTranslationTest {
     private static List<String> accepted(String text) throws IOException {
         Translated translated = Translated.of(text);
         assertThat(translated.errors()).isEmpty();
-        var unused = AccessConfig.of(translated.resolve());
+        var _ = AccessConfig.of(translated.resolve());
         return translated.settings();
     }
 

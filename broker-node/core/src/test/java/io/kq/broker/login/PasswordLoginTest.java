@@ -84,7 +84,7 @@ class PasswordLoginTest {
         Login login = authenticator.byPassword("alice", "secret", "a").login().orElseThrow();
         OpenLogins logins = new OpenLogins(clock);
         List<String> ended = new ArrayList<>();
-        var unused = logins.watch(login, ended::add);
+        var _ = logins.watch(login, ended::add);
         logins.endUnless(authenticator::isValid);
         assertThat(ended).isEmpty();
 

@@ -58,7 +58,7 @@ class KafkaDetectionTest {
 
     @Test
     void requestOfAClosedConnectionIsDropped() {
-        var unused = channel.pipeline().close();
+        var _ = channel.pipeline().close();
         ready = true;
         retry(1);
 

@@ -116,7 +116,7 @@ public final class PartitionPoll<R> {
         Function<Runnable, Cancellable> deadline =
                 task -> timers.schedule(waitMax, () -> loop.execute(task));
         PartitionPoll<R> poll = new PartitionPoll<>(pass, waitMax, loop, deadline, background);
-        var unused = poll.result.whenComplete((done, failure) -> loop.execute(poll::stopWatching));
+        var _ = poll.result.whenComplete((done, failure) -> loop.execute(poll::stopWatching));
         loop.execute(poll::attempt);
         return poll.result;
     }
@@ -148,7 +148,7 @@ public final class PartitionPoll<R> {
             }
             reading = true;
             retryAfterRead = false;
-            var unused =
+            var _ =
                     CompletableFuture.supplyAsync(() -> pass.read(waitExpired, true), background)
                             .whenComplete(this::onBackgroundRead);
         } catch (RuntimeException bug) {

@@ -473,7 +473,7 @@ public final class PartitionRegistry implements AutoCloseable {
                 replica.pendingIo()
                         .thenApplyAsync(done -> openLog(id, replica, topic, config), thread);
         replica.setPendingIo(opening.exceptionally(failure -> null));
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 opening.whenComplete(
                         (log, failure) ->
                                 loop.submit(() -> onOpened(id, replica, log, config, failure)));

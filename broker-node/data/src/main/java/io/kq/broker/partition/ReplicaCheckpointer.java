@@ -128,7 +128,7 @@ final class ReplicaCheckpointer {
         if (waiting != null && saving.isDone()) {
             nextSave = null;
             startSave(hosted, image);
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     saving.whenComplete((done, failure) -> waiting.complete(null));
         }
     }

@@ -117,10 +117,11 @@ final class ReplicaLinks {
     }
 
     /** Removes a subscription, and returns the input for the core. Null if it has already ended. */
-    @Nullable Unsubscribed remove(ReplicaLink link) {
+    @SuppressWarnings("ReferenceEquality")
+@Nullable Unsubscribed remove(ReplicaLink link) {
         for (Entry entry : entries) {
             if (entry.link() == link) {
-                ReplicaLink unused = remove(entry);
+                ReplicaLink _ = remove(entry);
                 return new Unsubscribed(entry.replica(), entry.brokerEpoch(), entry.generation());
             }
         }

@@ -66,7 +66,7 @@ record Retention(
             return;
         }
 
-        var unused =
+        var _ =
                 planned.thenComposeAsync(
                                 plan -> partition.pendingIo().thenApply(idle -> plan), loop::submit)
                         .thenAcceptAsync(

@@ -140,7 +140,7 @@ final class TierAlignment {
      * uploaded records.
      */
     private void checkStore(PartitionLog log, TierPointer pointer, int epoch, ReplicaIo files) {
-        var unused =
+        var _ =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer)
                         .whenComplete(
@@ -197,7 +197,7 @@ final class TierAlignment {
             storeChecked = true;
             return;
         }
-        var unused =
+        var _ =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer.get())
                         .thenAccept(confirmed -> loop.submit(() -> markChecked(confirmed)));
@@ -241,7 +241,7 @@ final class TierAlignment {
             return;
         }
         if (!pointer.isEmpty() && tier.isBackedUp(tier.image().get())) {
-            var unused =
+            var _ =
                     tier.links()
                             .download(tier.id(), pointer, new Target(log, pointer, epoch, files))
                             .whenComplete(
@@ -259,7 +259,7 @@ final class TierAlignment {
                 epoch,
                 log.logEndOffset(),
                 pointer.endOffset());
-        var unused =
+        var _ =
                 tier.links()
                         .producersAtEnd(tier.id(), pointer)
                         .whenComplete(

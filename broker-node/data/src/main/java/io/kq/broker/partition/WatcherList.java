@@ -21,7 +21,8 @@ final class WatcherList {
         watchers = grown;
     }
 
-    synchronized void remove(PartitionWatcher watcher) {
+    @SuppressWarnings("ReferenceEquality")
+synchronized void remove(PartitionWatcher watcher) {
         List<PartitionWatcher> rest = new ArrayList<>(List.of(watchers));
         if (rest.removeIf(w -> w == watcher)) {
             watchers = rest.toArray(NONE);

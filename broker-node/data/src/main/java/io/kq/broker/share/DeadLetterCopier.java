@@ -166,7 +166,7 @@ record DeadLetterCopier(
 
     private static void copy(ByteBuffer source, DeadLetterBatch batch) {
         try {
-            boolean unused = BatchLook.into(source, batch::copyFrom);
+            boolean _ = BatchLook.into(source, batch::copyFrom);
         } catch (RejectedException rejection) {
             if (rejection.code().isRetriable()) {
                 throw rejection;

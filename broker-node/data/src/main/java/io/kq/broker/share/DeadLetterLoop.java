@@ -82,7 +82,7 @@ final class DeadLetterLoop {
             return;
         }
         // Unless the state is stored first, the next leader could deliver a dead-lettered record.
-        var unused =
+        var _ =
                 partition
                         .stored()
                         .thenCompose(stored -> writer.write(records))

@@ -31,7 +31,7 @@ record DownloadWait(ShareEnvironment environment, Executor disk, long deadlineNa
             CompletableFuture<Void> ready = miss.ready();
             // Without this timer, an object store that hangs would never end the wait.
             environment.timers().schedule(Duration.ofNanos(leftNanos), () -> ready.complete(null));
-            return ready.thenComposeAsync(unused -> run(step), disk);
+            return ready.thenComposeAsync(_ -> run(step), disk);
         }
     }
 }

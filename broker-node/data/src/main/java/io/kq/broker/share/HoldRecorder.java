@@ -160,7 +160,7 @@ final class HoldRecorder {
     }
 
     private static void inBackground(CompletableFuture<Void> write) {
-        var unused = write.exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
+        var _ = write.exceptionally(Bugs.orSkip("Failed to record the holds on jobs"));
     }
 
     /**

@@ -130,7 +130,7 @@ public final class InheritedLocks {
     /** Delivers the member's records to it again, because it cannot acknowledge them here. */
     public void repeatFor(String memberId) {
         if (partition.inheritedHolders().containsKey(memberId) && repeating.add(memberId)) {
-            var unused = repeatable.thenRun(() -> partition.repeatInherited(memberId));
+            var _ = repeatable.thenRun(() -> partition.repeatInherited(memberId));
         }
     }
 

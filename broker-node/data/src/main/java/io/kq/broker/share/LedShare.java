@@ -133,7 +133,7 @@ public final class LedShare implements PartitionWatcher {
      * after the retention was raised.
      */
     void endHold() {
-        var unused = partition.expireBefore(0);
+        var _ = partition.expireBefore(0);
     }
 
     public SharePartition partition() {

@@ -125,7 +125,7 @@ public final class MemberReservation implements Reservation {
         long requestAttempt = attempt;
         requestCount++;
         nextRequestMillis = now + REQUEST_INTERVAL_MILLIS;
-        var unused =
+        var _ =
                 otherBrokers.get().thenAccept(agreed -> onReplies(agreed, requestAttempt, now));
     }
 

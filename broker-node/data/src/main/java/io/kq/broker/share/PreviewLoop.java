@@ -44,7 +44,7 @@ final class PreviewLoop {
     void start() {
         Preview.Request wanted = running.get() ? null : partition.wantedPreview();
         if (wanted != null && log.has(wanted.offset()) && running.compareAndSet(false, true)) {
-            var unused = log.read(wanted).thenApply(this::onRead).whenComplete(this::onEnded);
+            var _ = log.read(wanted).thenApply(this::onRead).whenComplete(this::onEnded);
         }
     }
 

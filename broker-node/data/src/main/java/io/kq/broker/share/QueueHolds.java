@@ -373,7 +373,7 @@ public final class QueueHolds implements Holder {
             full.remove(leader);
             return;
         }
-        var unused = check(leader, state.expiry());
+        var _ = check(leader, state.expiry());
         environment.timers().schedule(RECHECK_INTERVAL, () -> recheck(leader));
     }
 

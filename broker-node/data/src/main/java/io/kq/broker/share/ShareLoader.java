@@ -111,7 +111,7 @@ final class ShareLoader {
     private void attempt(int failures) {
         long sentNanos = environment.clock().nanoTime();
         DownloadWait download = new DownloadWait(environment, disk, deadlineNanos);
-        var unused =
+        var _ =
                 environment
                         .states()
                         .apply(StateCommand.claim(key, start.stateEpoch(), leader.leaderEpoch()))

@@ -185,7 +185,7 @@ public final class SharePartitions {
                 confirmed
                         ? loader.load()
                         : loader.loadExisting().thenCompose(claim -> onceConfirmed(slot, claim));
-        var unused =
+        var _ =
                 claimed.thenCompose(claim -> loader.withFinished(claim, slot.confirmed().join()))
                         .thenApply(claim -> start(claim, leader, group))
                         .whenComplete(
@@ -215,7 +215,7 @@ public final class SharePartitions {
         if (slot != null && !slot.isOver()) {
             return;
         }
-        var unused =
+        var _ =
                 completedFuture(StateCommand.read(key))
                         .thenCompose(host.environment().states()::apply)
                         .thenAccept(
@@ -417,7 +417,7 @@ public final class SharePartitions {
                 host.environment().clock().epochMillis());
         queue.trim(logStart);
         if (queue.status().archiving() > 0) {
-            var unused = open(key, leader, start, -1);
+            var _ = open(key, leader, start, -1);
         }
         return ShareBacklog.of(queue.status(), end, leader.leaderEpoch());
     }
@@ -454,7 +454,7 @@ public final class SharePartitions {
                     group.values().stream().filter(SharePartitions::isUnused).forEach(this::drop);
                     Map<TopicIdPartition, Slot> before = Map.copyOf(group);
                     if (!before.isEmpty()) {
-                        var unused =
+                        var _ =
                                 starts.apply(groupId, before.keySet())
                                         .thenAccept(now -> dropStale(before.values(), now));
                     }
@@ -472,7 +472,7 @@ public final class SharePartitions {
                 slots.values().stream().flatMap(group -> group.values().stream()).toList()) {
             LedShare share = slot.loaded();
             if (share != null && !share.partition().inheritedHolders().isEmpty()) {
-                var unused =
+                var _ =
                         completedFuture(slot.key().groupId())
                                 .thenCompose(members)
                                 .thenAccept(current -> releaseOthers(share.partition(), current));
@@ -521,7 +521,7 @@ public final class SharePartitions {
                 new RejectedException(
                         ErrorCode.NOT_READY, "The share partition is being reloaded.");
         slot.confirmed().completeExceptionally(reason);
-        var unused =
+        var _ =
                 slot.share()
                         .thenAccept(
                                 share -> {

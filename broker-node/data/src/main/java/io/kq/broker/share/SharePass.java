@@ -122,7 +122,7 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             if (loaded != null) {
                 attach(loaded);
             } else {
-                var unused =
+                var _ =
                         source.share()
                                 .whenComplete(
                                         (share, failure) -> {

@@ -45,7 +45,7 @@ final class SharedLookups<T> {
             latest = result.handle((value, failure) -> true).thenCompose(ended -> pause.get());
             queued = result;
         }
-        var unused = previous.whenComplete((done, failure) -> turn.complete(null));
+        var _ = previous.whenComplete((done, failure) -> turn.complete(null));
         return result;
     }
 

@@ -161,7 +161,7 @@ final class StateWriter {
         // forever without a pause.
         Invariant.checkOrder(wanted, revision.number(), "wanted revision <= written revision", key);
         StoredState encoded = encoder.encode(next, revision.snapshot(), revision.pages());
-        var unused =
+        var _ =
                 environment
                         .states()
                         .apply(StateCommand.write(key, next, encoded.snapshot(), encoded.pages()))

@@ -83,7 +83,7 @@ final class UnreadableLoop {
 
     private void probe(long offset, long failedOffset, int polls) {
         EventLoop timers = environment.timers();
-        var unused =
+        var _ =
                 log.read(new Preview.Request(offset, 1))
                         .whenComplete(
                                 (preview, failure) -> {

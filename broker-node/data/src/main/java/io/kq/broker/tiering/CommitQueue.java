@@ -58,7 +58,7 @@ final class CommitQueue {
         }
         CommitTiers operation =
                 new CommitTiers(nodeId, batch.stream().map(Waiting::commit).toList());
-        var unused =
+        var _ =
                 CompletableFuture.completedFuture(operation)
                         .thenCompose(peers::commit)
                         .whenComplete(

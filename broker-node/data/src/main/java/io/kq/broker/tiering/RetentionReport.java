@@ -65,7 +65,7 @@ public final class RetentionReport {
             return;
         }
         sending = true;
-        var unused =
+        var _ =
                 commits.commit(new TierCommit.RecordRetention(own))
                         .whenComplete(
                                 (done, failure) -> {

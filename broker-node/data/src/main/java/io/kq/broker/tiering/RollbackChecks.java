@@ -139,7 +139,7 @@ final class RollbackChecks {
      */
     private boolean isTakenOver() throws ObjectStoreException {
         try {
-            var unused = ownership.check(Moment.of(clock));
+            var _ = ownership.check(Moment.of(clock));
             return false;
         } catch (RejectedException foreign) {
             return true;

@@ -5,6 +5,7 @@ import io.kq.log.remote.format.TierEntry;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -59,7 +60,7 @@ final class TierPolicy {
                         first.endOffset(),
                         Math.max(1, Math.min(first.sizeBytes(), lagBytes - later)),
                         first.newestTimestampMillis()));
-        return rest;
+        return Collections.unmodifiableList(rest);
     }
 
     /**

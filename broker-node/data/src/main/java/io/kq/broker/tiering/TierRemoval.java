@@ -125,7 +125,7 @@ final class TierRemoval {
         if (left.isEmpty()) {
             LOG.info("Deleted the objects of an ended tier prefix={}", TierKeys.prefixOf(tier));
             since.put(tier, now);
-            var unused = services.commits().apply(new TierCommit.Emptied(tier));
+            var _ = services.commits().apply(new TierCommit.Emptied(tier));
         }
     }
 

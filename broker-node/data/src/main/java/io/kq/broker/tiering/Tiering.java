@@ -349,7 +349,7 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
     }
 
     private void repeat(Runnable work, Duration interval) {
-        var unused =
+        var _ =
                 scheduler.scheduleWithFixedDelay(
                         guarded(work), 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }

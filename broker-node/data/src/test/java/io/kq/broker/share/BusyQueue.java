@@ -148,7 +148,7 @@ final class BusyQueue implements StatePartition.Log, Previews {
                 1
                         + random.nextInt(4 + jobMillis / 4)
                         + jobMillis * jobs.stream().mapToLong(AcquiredRange::count).sum();
-        var unused =
+        var _ =
                 partition
                         .confirmOwner(clock.nanoTime())
                         .thenRun(

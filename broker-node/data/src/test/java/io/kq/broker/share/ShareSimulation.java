@@ -189,7 +189,7 @@ final class ShareSimulation {
             history.interrupted(member);
         } else if (choice < 197 && leader != null) {
             history.backoffsEnded();
-            var unused = leader.partition().endBackoffs();
+            var _ = leader.partition().endBackoffs();
         } else if (choice < 230 && leader != null && rules.deferral().byKey()) {
             abandon(leader, member());
         } else if (choice < 550 && leader != null) {
@@ -288,7 +288,7 @@ final class ShareSimulation {
 
     /** A future would swallow the task's assertion errors. */
     private <T> void when(CompletableFuture<T> future, Consumer<T> success, Runnable failure) {
-        var unused =
+        var _ =
                 future.whenComplete(
                         (value, error) ->
                                 loop.submit(error == null ? () -> success.accept(value) : failure));
@@ -396,17 +396,14 @@ final class ShareSimulation {
 
     private ShareSnapshot withBug(ShareSnapshot snapshot) {
         List<Range> ranges = new ArrayList<>(snapshot.ranges());
-        if (bug == PlantedBug.NEW_LEADER_SKIPS_AVAILABLE_RECORDS) {
-            ranges.removeIf(range -> range.deliveryCount() == 0);
-        } else if (bug == PlantedBug.NEW_LEADER_FORGETS_LOCKS) {
-            ranges.replaceAll(one -> isHeld(one) ? unlocked(one) : one);
-        } else if (bug == PlantedBug.NEW_LEADER_FORGETS_BACKOFFS) {
-            ranges.replaceAll(one -> one.deliveryCount() > 0 && !isHeld(one) ? dueNow(one) : one);
-        } else if (bug == PlantedBug.NEW_LEADER_FORGETS_DELIVERY_TIMES) {
-            ranges.replaceAll(one -> one.deliveryCount() == 0 ? dueNow(one) : one);
-        } else if (bug == PlantedBug.NEW_LEADER_TAKES_LOSSES_AS_FAILURES) {
-            ranges.replaceAll(one -> one.with(Losses.NONE));
-        }
+switch (bug) {
+case NEW_LEADER_SKIPS_AVAILABLE_RECORDS -> ranges.removeIf(range -> range.deliveryCount() == 0);
+case NEW_LEADER_FORGETS_LOCKS -> ranges.replaceAll(one -> isHeld(one) ? unlocked(one) : one);
+case NEW_LEADER_FORGETS_BACKOFFS -> ranges.replaceAll(one -> one.deliveryCount() > 0 && !isHeld(one) ? dueNow(one) : one);
+case NEW_LEADER_FORGETS_DELIVERY_TIMES -> ranges.replaceAll(one -> one.deliveryCount() == 0 ? dueNow(one) : one);
+case NEW_LEADER_TAKES_LOSSES_AS_FAILURES -> ranges.replaceAll(one -> one.with(Losses.NONE));
+case null, default -> {}
+}
         return new ShareSnapshot(
                 snapshot.endOffset(),
                 snapshot.leaderEpoch(),

@@ -88,7 +88,7 @@ final class SimulatedStateStore {
                 fault == 0 ? 150 + random.nextInt(300) : random.nextInt(4),
                 () -> {
                     StatePartition target = fault == 1 ? formerLeader : leader;
-                    var unused =
+                    var _ =
                             target.apply(withBug(target, commands))
                                     .thenAccept(
                                             results ->

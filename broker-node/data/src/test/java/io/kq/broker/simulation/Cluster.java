@@ -123,7 +123,7 @@ final class Cluster implements SimulatedQuorum.Listener {
     /** Anything but a rejection fails the run, and so does a callback that throws. */
     <T> void await(
             CompletableFuture<T> call, Consumer<T> onResult, Consumer<RejectedException> onError) {
-        var unused =
+        var _ =
                 call.whenComplete(
                         (result, thrown) -> {
                             Throwable cause =

@@ -39,7 +39,7 @@ record ControllerProbes(Cluster cluster) implements ReplicaProbe {
 
     @Override
     public void delete(BrokerImage image, List<Deletion> deletions) {
-        var unused =
+        var _ =
                 call(
                         image,
                         registry -> {

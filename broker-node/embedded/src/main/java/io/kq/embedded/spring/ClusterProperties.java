@@ -1,6 +1,7 @@
 package io.kq.embedded.spring;
 
 import io.kq.embedded.EmbeddedKq;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +49,7 @@ final class ClusterProperties {
                     .filter(key -> value(key, environment).isPresent())
                     .forEach(keys::add);
         }
-        return keys;
+        return Collections.unmodifiableList(keys);
     }
 
     /** Also in Spring Boot's notation for map keys. A placeholder may be set only in production. */

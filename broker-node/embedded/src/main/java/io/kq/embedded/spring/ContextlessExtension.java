@@ -28,7 +28,7 @@ final class ContextlessExtension implements BeforeAllCallback, ParameterResolver
     @Override
     public void beforeAll(ExtensionContext context) {
         if (!hasApplicationContext(context)) {
-            var unused = cluster(context);
+            var _ = cluster(context);
         }
     }
 

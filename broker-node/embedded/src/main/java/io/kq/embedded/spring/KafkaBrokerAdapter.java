@@ -212,7 +212,7 @@ final class KafkaBrokerAdapter implements EmbeddedKafkaBroker {
                                 + timeout.toSeconds()
                                 + " s");
             }
-            var unused = consumer.poll(POLL);
+            var _ = consumer.poll(POLL);
         }
     }
 }

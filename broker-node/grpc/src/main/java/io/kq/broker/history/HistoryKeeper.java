@@ -85,7 +85,7 @@ public final class HistoryKeeper implements AutoCloseable {
                         .sum();
         boolean totalsOnly = !budget.admits(partitionCount);
         up.forEach(node -> asked.put(node, survey.ask(node, totalsOnly)));
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
                         .whenComplete(
                                 (done, failure) ->

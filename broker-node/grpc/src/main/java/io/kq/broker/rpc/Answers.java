@@ -24,7 +24,7 @@ public final class Answers {
             Function<T, R> answer) {
         CompletableFuture<T> result = work.get();
         CallWork.KEY.get().started(result);
-        var unused =
+        var _ =
                 result.whenComplete(
                         (value, failure) -> {
                             if (failure != null) {

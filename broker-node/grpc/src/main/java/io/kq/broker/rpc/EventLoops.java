@@ -74,7 +74,7 @@ public final class EventLoops implements AutoCloseable {
     /** On a thread of its own: a disk may take its time. */
     private static ScheduledExecutorService keepNew(PortTls tls) {
         ScheduledExecutorService thread = Threads.scheduler("kq-certificates");
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         tls::refresh, CERTIFICATES_SECONDS, CERTIFICATES_SECONDS, TimeUnit.SECONDS);
         return thread;

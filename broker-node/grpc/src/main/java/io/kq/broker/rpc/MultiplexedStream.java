@@ -101,7 +101,7 @@ final class MultiplexedStream {
                                 "no response within " + timeout.toMillis() + " ms");
         try {
             Future<?> timer = timers.schedule(expire, timeout.toNanos(), TimeUnit.NANOSECONDS);
-            var unused = response.whenComplete((bytes, failure) -> timer.cancel(false));
+            var _ = response.whenComplete((bytes, failure) -> timer.cancel(false));
         } catch (RejectedExecutionException stopping) {
             abandon(callId, ErrorCode.UNREACHABLE, "this node is stopping");
         }

@@ -121,7 +121,7 @@ class CallTraceTest {
                                 trace.state().orElse("")),
                         clock);
         Forwarder forwarder = new Forwarder(7, nodeId -> Optional.of(unready));
-        var unused =
+        var _ =
                 Retries.within(
                         Duration.ofSeconds(1),
                         left ->

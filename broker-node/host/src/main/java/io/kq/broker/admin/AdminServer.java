@@ -111,7 +111,7 @@ public final class AdminServer implements AutoCloseable {
      * @throws io.kq.broker.config.StartRefusedException it cannot be read
      */
     public static void requireToken(Settings settings) {
-        Optional<ScrapeToken> unused = ScrapeToken.of(settings);
+        Optional<ScrapeToken> _ = ScrapeToken.of(settings);
     }
 
     /**

@@ -42,7 +42,7 @@ public final class MemoryAdvice {
 
     private static void lookLater(ScheduledExecutorService thread, WrittenBytes soFar) {
         Runnable look = () -> guarded(thread, () -> look(thread, soFar));
-        var unused = thread.schedule(look, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
+        var _ = thread.schedule(look, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
     }
 
     private static void look(ScheduledExecutorService thread, WrittenBytes before)

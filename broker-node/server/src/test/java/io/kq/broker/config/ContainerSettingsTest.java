@@ -78,7 +78,7 @@ class ContainerSettingsTest {
                         notes::add);
         zooKeeperBroker = file.zooKeeperBroker();
         List<Property> lines = file.properties();
-        var unused =
+        var _ =
                 NodeConfig.from(
                         ConfigSources.ofNode().resolve(lines, environment, List.of()),
                         Host.local(Map.of()));

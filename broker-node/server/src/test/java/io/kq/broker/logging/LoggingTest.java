@@ -86,7 +86,7 @@ class LoggingTest {
 
     @Test
     void aMessageThatArrivesBeforeAVoterHasStartedIsNoError() throws Exception {
-        Logger unused = log(Format.TEXT, Files.USUAL);
+        Logger _ = log(Format.TEXT, Files.USUAL);
         Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
 
         ratis.error("new", refusalWhile("NEW"));
@@ -102,7 +102,7 @@ class LoggingTest {
 
     @Test
     void ratisLogsOnlyWarningsAtTheDefaultLevel() throws IOException {
-        Logger unused = log(Format.TEXT, Files.USUAL);
+        Logger _ = log(Format.TEXT, Files.USUAL);
         Logger ratis = context.getLogger("org.apache.ratis.server.RaftServer$Division");
 
         ratis.info("changes role");

@@ -90,7 +90,7 @@ final class Inquiry {
                         terminal.environment(),
                         terminal.clock(),
                         terminal.interrupts());
-        int unused = runner.run(new Shell(own, shell.clients()), words);
+        int _ = runner.run(new Shell(own, shell.clients()), words);
         String problem =
                 errors.toString(UTF_8)
                         .lines()

@@ -87,7 +87,7 @@ record LocalSurvey(Path settingsFile, Map<String, String> file, Map<String, Stri
         Path shown = Path.of(certificate.get());
         TlsFiles.Own own = new TlsFiles.Own(shown, Path.of(key.get()));
         try {
-            var unused =
+            var _ =
                     TlsCredentials.ofNode(
                             new TlsFiles(Path.of(authorities.get()), Optional.of(own)), id.get());
             return Optional.empty();

@@ -140,7 +140,7 @@ public final class Survey {
                                 }
                             }));
         }
-        var unused =
+        var _ =
                 CompletableFuture.allOf(done.toArray(CompletableFuture[]::new))
                         .whenComplete((all, failure) -> first.complete(Optional.empty()));
         return first;

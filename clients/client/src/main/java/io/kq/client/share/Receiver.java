@@ -111,7 +111,8 @@ public final class Receiver {
     }
 
     /** Once for each join, however many polls end while the cluster is away. */
-    private void awaitJoin(CompletableFuture<Void> joined) {
+    @SuppressWarnings("ReferenceEquality")
+private void awaitJoin(CompletableFuture<Void> joined) {
         if (joined != awaitedJoin) {
             awaitedJoin = joined;
             var unused = joined.whenComplete((done, failure) -> advance());

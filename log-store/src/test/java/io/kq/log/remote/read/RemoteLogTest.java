@@ -236,7 +236,7 @@ class RemoteLogTest {
             assertThat(await(() -> log.findMaxTimestamp(wanted, from, bound)))
                     .isEqualTo(
                             atLeast(wanted, from, bound)
-                                    .min(Comparator.comparing(one -> -one.timestampMillis())));
+                                    .min(Comparator.comparingLong(one -> -one.timestampMillis())));
         }
     }
 

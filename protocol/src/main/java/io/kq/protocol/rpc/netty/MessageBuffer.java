@@ -43,7 +43,8 @@ public final class MessageBuffer extends CompositeByteBuf {
      * @return where they came to; null if they went elsewhere: to a compressor, a small message,
      *     another transport. Valid until the stream is written to again
      */
-    public static @Nullable MessageBuffer write(OutputStream message, byte[] bytes, int count)
+    @SuppressWarnings("ReferenceEquality")
+public static @Nullable MessageBuffer write(OutputStream message, byte[] bytes, int count)
             throws IOException {
         LAST.remove();
         message.write(bytes, 0, count);

@@ -1,6 +1,7 @@
 package io.kq.broker.config.translation;
 
 import io.kq.broker.config.translation.KafkaListener.Protocol;
+import java.util.Collections;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -66,6 +67,6 @@ final class Endpoints {
                 return Map.of();
             }
         }
-        return entries;
+        return Collections.unmodifiableMap(entries);
     }
 }

@@ -2,6 +2,7 @@ package io.kq.broker.config.translation;
 
 import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.Property;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -277,7 +278,7 @@ public final class KafkaTranslation {
                     .forEach(note -> lines.add("# " + printable(property.key() + ": " + note)));
             equivalent.settings().forEach(setting -> lines.add(line(setting)));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     /** Keys and names come from the user's file, and must neither end a line nor be expanded. */

@@ -136,7 +136,7 @@ final class SaslTranslation {
                         .flatMap(mechanism -> file.find(listener, mechanism, REAUTH).stream())
                         .toList();
         Optional<Property> shortest =
-                lines.stream().min(Comparator.comparing(SaslTranslation::lifetimeMillis));
+                lines.stream().min(Comparator.comparingLong(SaslTranslation::lifetimeMillis));
         shortest.ifPresent(line -> draft.set(line, listener.keyFor(line), KafkaFile.value(line)));
         draft.noteRest(lines, "the listener's shortest limit applies to all its mechanisms");
     }

@@ -165,7 +165,7 @@ final class AutoCreation {
     }
 
     private void finish(String name, CompletableFuture<Optional<RejectedException>> result) {
-        var unused =
+        var _ =
                 result.whenComplete(
                         (error, bug) -> {
                             CompletableFuture<Optional<RejectedException>> waiters =

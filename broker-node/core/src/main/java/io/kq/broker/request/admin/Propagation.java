@@ -68,7 +68,7 @@ public final class Propagation {
         Duration limit = timeout.compareTo(TIMEOUT) < 0 ? timeout : TIMEOUT;
         CompletableFuture<Boolean> serving = new CompletableFuture<>();
         EventLoop.Cancellable expiry = host.timers().schedule(limit, () -> serving.complete(false));
-        var unused =
+        var _ =
                 waits.untilDelivered(version, limit)
                         .thenAccept(
                                 applied -> {

@@ -393,7 +393,7 @@ public final class ShareGroupOffsets {
     private void requireDeletable(TopicChecks topics, String topic) {
         NamedPartition first = new NamedPartition(topic, 0);
         topics.require(first);
-        var unused = partitions.resolve(first);
+        var _ = partitions.resolve(first);
     }
 
     private static RejectedException noOffsets(String groupId, String topic) {

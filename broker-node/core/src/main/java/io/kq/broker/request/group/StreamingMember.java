@@ -171,7 +171,7 @@ public final class StreamingMember {
     public void release(int version) {
         Membership member = joined();
         coordinator.onActivity(stream);
-        var unused =
+        var _ =
                 coordinator
                         .submit(
                                 coordinator

@@ -155,7 +155,7 @@ public final class StreamsGroups {
         if (topology.isEmpty()) {
             return;
         }
-        var unused =
+        var _ =
                 topics.create(
                                 context,
                                 member.groupId(),

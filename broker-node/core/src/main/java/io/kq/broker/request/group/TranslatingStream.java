@@ -100,7 +100,7 @@ final class TranslatingStream implements MemberStream {
         void lookUp() {
             synchronized (TranslatingStream.this) {
                 if (number == latestNumber && (!sent || stream.isOpen())) {
-                    var unused = logStarts.apply(Set.copyOf(unresolved)).thenAccept(this::onFound);
+                    var _ = logStarts.apply(Set.copyOf(unresolved)).thenAccept(this::onFound);
                 }
             }
         }

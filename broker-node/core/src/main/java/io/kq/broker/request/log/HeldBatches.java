@@ -87,7 +87,7 @@ final class HeldBatches {
     private void start(QueuedBatch held) {
         SchemaGate gate = resources.gate();
         Executor workers = held.slow() ? gate::executeCostly : gate::execute;
-        var unused =
+        var _ =
                 CompletableFuture.completedFuture(held)
                         .thenComposeAsync(this::checkAndAppend, workers)
                         .whenComplete(

@@ -145,7 +145,7 @@ public final class Markers {
                                         + "-"
                                         + ref.partition(),
                         false);
-        CompletableFuture<?> unused = context.audited(change, result::withoutForwarding);
+        CompletableFuture<?> _ = context.audited(change, result::withoutForwarding);
         return result;
     }
 

@@ -88,7 +88,7 @@ public final class ProducePipeline {
                 new PendingProduce(resources, rejectedSequences, context, command, delay);
         queue.add(request);
         if (!delay.isZero()) {
-            Future<?> unused =
+            Future<?> _ =
                     loop.schedule(this::processQueue, delay.toNanos(), TimeUnit.NANOSECONDS);
         } else if (!busy) {
             loop.execute(this::processQueue);
@@ -178,7 +178,7 @@ public final class ProducePipeline {
     }
 
     private void appendOnWorker(Deferred deferred) {
-        var unused =
+        var _ =
                 CompletableFuture.completedFuture(deferred)
                         .thenCompose(next -> appender.checkAndAppend(next.leader(), next.append()))
                         .whenComplete((done, failure) -> resume(deferred, failure));

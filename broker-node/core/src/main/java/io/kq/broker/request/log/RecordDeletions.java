@@ -102,7 +102,7 @@ public final class RecordDeletions {
                                         one.withoutForwarding()
                                                 .handle((start, failure) -> Change.result(failure)))
                         .toList();
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 context.audited(
                         new Change(Operation.DELETE_RECORDS, topics, detail, false),
                         () -> CompletableFuture.allOf(outcomes.toArray(CompletableFuture[]::new)),

@@ -77,7 +77,8 @@ public final class RecordPoll {
     }
 
     /** The denial of a topic whose permission was revoked while the poll waited. Any thread. */
-    public Optional<RejectedException> revoked(String topic) {
+    @SuppressWarnings("ReferenceEquality")
+public Optional<RejectedException> revoked(String topic) {
         return context.aclVersion() == aclVersion
                 ? Optional.empty()
                 : context.check(Operation.FETCH, Resource.topic(topic));

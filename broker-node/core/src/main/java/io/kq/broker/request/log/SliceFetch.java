@@ -136,7 +136,8 @@ public final class SliceFetch {
         poll.cancel();
     }
 
-    private Result finish(List<SliceRead> polled) {
+    @SuppressWarnings("ReferenceEquality")
+private Result finish(List<SliceRead> polled) {
         // The poll may have waited for minutes, during which a permission may have been revoked.
         PartitionRouter recheck =
                 context.aclVersion() == aclVersion

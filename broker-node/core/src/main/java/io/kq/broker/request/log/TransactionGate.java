@@ -165,7 +165,7 @@ final class TransactionGate {
                             .thenCompose(first -> confirmWithCoordinator(lane, first))
                             .handle((origin, failure) -> finish(lane, batches, origin, failure));
             if (!done.isDone()) {
-                CompletableFuture<?> unused = done.whenComplete((result, bug) -> advance(lane));
+                CompletableFuture<?> _ = done.whenComplete((result, bug) -> advance(lane));
                 return;
             }
         }

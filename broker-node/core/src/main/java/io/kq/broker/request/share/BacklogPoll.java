@@ -37,7 +37,7 @@ public record BacklogPoll(
     }
 
     private void poll(ShareGroup group) {
-        var unused =
+        var _ =
                 completedFuture(group.starts())
                         .thenCompose(starts -> leaders.find(group.id(), starts))
                         .exceptionally(

@@ -64,7 +64,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
                 shares.session(member).fetch(member.context(), partitions, limits);
         CompletableFuture<Result> result = new CompletableFuture<>();
         var unusedCancellation = result.whenComplete((done, failure) -> fetch.cancel(false));
-        var unused =
+        var _ =
                 fetch.thenCompose(fetched -> unpack(member, fetched, bytesMax))
                         .whenComplete(
                                 (unpacked, failure) -> {
@@ -141,7 +141,7 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
                                                     AcknowledgeType.GAP))
                             .toList();
             // If this fails, a later fetch acquires the gaps again.
-            var unused =
+            var _ =
                     shares.acknowledge(
                             internal,
                             member.groupId(),

@@ -45,7 +45,7 @@ final class ShareFetch {
             SharePass pass, Duration waitMax, Consumer<List<ShareRead>> sending) {
         CompletableFuture<List<SharePass.Taken>> poll = host.logs().reads().poll(pass, waitMax);
         var unusedCancellation = result.whenComplete((done, failure) -> poll.cancel(false));
-        var unused =
+        var _ =
                 poll.thenCompose(this::confirm)
                         .thenApply(this::finish)
                         .whenComplete(
@@ -84,7 +84,8 @@ final class ShareFetch {
     }
 
     /** Checks the permissions again, because one may have been revoked during a wait of minutes. */
-    private SharePass.Taken reauthorized(SharePass.Taken taken) {
+    @SuppressWarnings("ReferenceEquality")
+private SharePass.Taken reauthorized(SharePass.Taken taken) {
         if (context.aclVersion() == aclVersion || taken.read().failure() != null) {
             return taken;
         }

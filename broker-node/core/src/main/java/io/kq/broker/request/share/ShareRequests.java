@@ -99,7 +99,7 @@ public final class ShareRequests implements AutoCloseable {
 
     /** Throws PERMISSION_DENIED if the member's session is another principal's. */
     private void requireOwner(Member member) {
-        var unused = sessions.find(keyOf(member), member.principal());
+        var _ = sessions.find(keyOf(member), member.principal());
     }
 
     private static ShareSessions.Key keyOf(Member member) {
@@ -468,7 +468,7 @@ public final class ShareRequests implements AutoCloseable {
                 .schedule(
                         SWEEP_INTERVAL,
                         () -> {
-                            var unused = sweep().whenComplete((done, failure) -> scheduleSweep());
+                            var _ = sweep().whenComplete((done, failure) -> scheduleSweep());
                         });
     }
 

@@ -230,7 +230,7 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
             return;
         }
         TopicIdPartition id = unsent.key().partition();
-        var unused =
+        var _ =
                 router.retrying(
                         TIMEOUT,
                         left ->

@@ -234,7 +234,7 @@ public final class ShareSession {
         }
         try {
             for (TopicIdPartition id : added) {
-                var unused = add(id);
+                var _ = add(id);
             }
         } catch (RejectedException full) {
             throw new RejectedException(ErrorCode.SHARE_SESSION_LIMIT_REACHED, full.getMessage());
@@ -284,7 +284,7 @@ public final class ShareSession {
                                 : OptionalLong.empty());
         CompletableFuture<ShareFetchResult> result =
                 fetch.start(pass, empty ? Duration.ZERO : limits.waitMax(), this::onSent);
-        var unused = result.thenAccept(fetched -> forgetFailed(fetched.reads()));
+        var _ = result.thenAccept(fetched -> forgetFailed(fetched.reads()));
         return tracked(result);
     }
 
@@ -300,7 +300,7 @@ public final class ShareSession {
         SharePass pass = new SharePass(sources(context, ids), request(0, true, false), 1, 1);
         CompletableFuture<?> poll = host.logs().reads().poll(pass, waitMax);
         CompletableFuture<Boolean> result = poll.thenApply(none -> pass.hasRecordsOrError());
-        var unused = result.whenComplete((done, failure) -> poll.cancel(false));
+        var _ = result.whenComplete((done, failure) -> poll.cancel(false));
         return tracked(result);
     }
 
@@ -313,7 +313,7 @@ public final class ShareSession {
     private <T> CompletableFuture<T> tracked(CompletableFuture<T> wait) {
         PendingFetch entry = new PendingFetch(wait);
         pendingFetches.add(entry);
-        var unused =
+        var _ =
                 wait.whenComplete(
                         (done, failure) -> {
                             usedNanos = host.clock().nanoTime();
@@ -399,7 +399,7 @@ public final class ShareSession {
         if (!starts.isDone()) {
             local.partitions().preload(shareKey, lookup.leader());
         }
-        var unused =
+        var _ =
                 starts.thenCompose(
                                 found ->
                                         local.partitions()

@@ -106,7 +106,7 @@ public final class OrphanedTransactions {
         if (!ending.add(open)) {
             return;
         }
-        var unused =
+        var _ =
                 outcomes.find(open.partition(), tier, open.producerId(), open.firstOffset())
                         .thenComposeAsync(outcome -> writeMarker(open, outcome), loop::submit)
                         .whenCompleteAsync(
@@ -159,7 +159,7 @@ public final class OrphanedTransactions {
         }
         Set<Long> producerIds =
                 orphans.stream().map(OpenTransaction::producerId).collect(Collectors.toSet());
-        var unused =
+        var _ =
                 search.run(image, producerIds)
                         .whenCompleteAsync(
                                 (commits, failure) -> {
@@ -194,7 +194,7 @@ public final class OrphanedTransactions {
                                         commit.get(),
                                         commit.get().producerEpoch() != open.producerEpoch())
                         : completedFuture(open).thenCompose(log.producers()::abort);
-        var unused =
+        var _ =
                 ended.thenRun(
                         () ->
                                 LOG.warn(

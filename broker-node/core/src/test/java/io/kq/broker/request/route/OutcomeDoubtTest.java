@@ -18,7 +18,7 @@ class OutcomeDoubtTest {
 
     private boolean isDefiniteAfter(CompletableFuture<?> first) {
         OutcomeDoubt doubt = new OutcomeDoubt();
-        var unused = doubt.watch(first);
+        var _ = doubt.watch(first);
         RejectedException last =
                 doubt.applyTo(doubt.watch(failedFuture(fenced)))
                         .handle((value, failure) -> Retries.rejection(failure).orElseThrow())

@@ -43,7 +43,7 @@ public final class DurabilityWatch {
             // A checkpoint or a segment roll has synced it already, and reports to no listener.
             listener.onDurable(durable);
         } else if (syncInFlight.compareAndSet(false, true)) {
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     log.whenDurable(end).whenComplete((done, failure) -> onSynced(failure));
         }
     }

@@ -53,7 +53,7 @@ public final class LogDeletions {
         inProgress.put(id, end);
         deleting.add(id);
         LOGGER.info("Deleting log partition={}", id);
-        CompletableFuture<?> unused = after.whenComplete((done, failure) -> enqueue(id, end));
+        CompletableFuture<?> _ = after.whenComplete((done, failure) -> enqueue(id, end));
     }
 
     /**

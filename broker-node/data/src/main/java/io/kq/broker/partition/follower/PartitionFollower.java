@@ -485,7 +485,7 @@ public final class PartitionFollower implements Follower {
      * startOffset}, and passes {@code work} the action that restarts the log there.
      */
     private void replaceLog(String operation, long startOffset, Consumer<Runnable> work) {
-        var unused =
+        var _ =
                 files.producersAt(startOffset)
                         .whenComplete(
                                 (producers, failure) -> {
@@ -568,6 +568,7 @@ public final class PartitionFollower implements Follower {
                 () -> state().fsync(),
                 new DurabilityWatch.Listener() {
                     @Override
+@SuppressWarnings("ReferenceEquality")
                     public void onDurable(long endOffset) {
                         if (log == watched) {
                             step(new FollowerInput.BecameDurable(endOffset));
@@ -575,6 +576,7 @@ public final class PartitionFollower implements Follower {
                     }
 
                     @Override
+@SuppressWarnings("ReferenceEquality")
                     public void onFailed(Throwable failure) {
                         LOG.debug("Could not flush log partition={}", partition, failure);
                         if (log == watched) {

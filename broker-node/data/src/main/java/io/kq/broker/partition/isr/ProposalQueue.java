@@ -62,7 +62,7 @@ public final class ProposalQueue implements Proposals {
             return;
         }
         inFlight = true;
-        var unused =
+        var _ =
                 controller
                         .propose(epoch, batch.stream().map(Waiting::proposal).toList())
                         .whenComplete(

@@ -66,7 +66,7 @@ public final class LedStates {
             CompletableFuture<StatePartition> load =
                     leader.isLeading() ? null : loaded.remove(leader);
             if (load != null) {
-                var unused = load.thenAccept(StatePartition::close);
+                var _ = load.thenAccept(StatePartition::close);
             }
         }
     }

@@ -66,7 +66,7 @@ public final class StateLane implements ShareStates {
             bytes += next.command().sizeBytes();
             sent.add(next);
         }
-        var unused =
+        var _ =
                 completedFuture(sent.stream().map(Pending::command).toList())
                         .thenCompose(leader)
                         .whenComplete(

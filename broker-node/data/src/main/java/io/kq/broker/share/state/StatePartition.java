@@ -272,7 +272,7 @@ public final class StatePartition {
             RecordBatchBuilder batch = new RecordBatchBuilder(STATE_BYTES);
             some.forEach(
                     page -> batch.append(clock.epochMillis(), page.text().getBytes(UTF_8), null));
-            var unused = append(batch);
+            var _ = append(batch);
             some.forEach(page -> putPage(page, new byte[0]));
         }
     }

@@ -37,6 +37,7 @@ final class Commits implements SimulatedQuorum.Listener {
     }
 
     @Override
+@SuppressWarnings("ReferenceEquality")
     public void committed(MetadataBatch batch, MetadataImage before, MetadataImage after) {
         metadataTruth.committed(before, after);
         uncleanElectionEnabled = enablesUncleanElection(before) || enablesUncleanElection(after);

@@ -43,7 +43,7 @@ final class ControllerCalls implements ReplicaProbe {
                             if (world.cutToController[id]) {
                                 return;
                             }
-                            CompletableFuture<?> unused =
+                            CompletableFuture<?> _ =
                                     request.apply(world.quorum().voter(voter))
                                             .whenComplete(
                                                     (reply, failure) ->

@@ -16,7 +16,8 @@ public final class MetadataTruth {
 
     private final Map<Leadership, Integer> leaders = new HashMap<>();
 
-    public void committed(MetadataImage before, MetadataImage after) {
+    @SuppressWarnings("ReferenceEquality")
+public void committed(MetadataImage before, MetadataImage after) {
         if (before.topics() == after.topics() && before.brokers() == after.brokers()) {
             return;
         }

@@ -37,7 +37,7 @@ final class Operator {
             uncleanElections.put(requestId.get(), elect);
         }
         SimulatedQuorum quorum = world.quorum();
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 quorum.voter(quorum.active()).controller.submit(requestId, operation);
         quorum.run();
     }

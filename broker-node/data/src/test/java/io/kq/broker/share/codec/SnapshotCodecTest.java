@@ -121,7 +121,7 @@ class SnapshotCodecTest {
     private static byte[] deltaWithBase(RandomSource random) {
         ShareSnapshot all = snapshot(random, 12, 100);
         DeltaEncoder encoder = new DeltaEncoder();
-        var unused = encoder.encode(StateOwner.NONE, part(all, random), Map.of());
+        var _ = encoder.encode(StateOwner.NONE, part(all, random), Map.of());
         StoredState write = encoder.encode(StateOwner.NONE, part(all, random), Map.of());
         return write.withBase(write.pages().getOrDefault(StoredState.BASE_PAGE, new byte[0]))
                 .snapshot();

@@ -141,7 +141,7 @@ class StatePartitionTest implements StatePartition.Log {
         List<StateCommand> reads = Collections.nCopies(5, StateCommand.read(KEY));
         assertThat(partition.apply(reads).join()).hasSize(2);
         commit = new CompletableFuture<>();
-        var unused = states.apply(StateCommand.claim(key("other"), 1, 1));
+        var _ = states.apply(StateCommand.claim(key("other"), 1, 1));
         List<CompletableFuture<StoredState>> results = reads.stream().map(states::apply).toList();
         commit.complete(null);
         assertThat(results)

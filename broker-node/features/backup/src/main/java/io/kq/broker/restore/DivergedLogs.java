@@ -105,7 +105,7 @@ record DivergedLogs(List<LeftAside> logs, SortedSet<String> topics) {
         AtomicReference<RecordBatchHeader> last = new AtomicReference<>();
         for (int i = segments.size() - 1; i >= 0 && last.get() == null; i--) {
             // A torn write ends the log, as it does in recovery.
-            var unused =
+            var _ =
                     DirectoryReader.batches(
                             segments.get(i),
                             batch -> {

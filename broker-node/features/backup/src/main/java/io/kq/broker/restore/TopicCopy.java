@@ -96,7 +96,7 @@ final class TopicCopy {
             return submit(new KeptTopicOperation.EndCopy(copy.id(), true));
         } catch (ObjectStoreException | RuntimeException failure) {
             // If this fails too, the next copy or the end of its period purges it.
-            var unused =
+            var _ =
                     controller.submit(
                             Optional.empty(), new KeptTopicOperation.EndCopy(copy.id(), false));
             throw failure;

@@ -109,7 +109,7 @@ class ClusterRestoreTest {
     void changesNothingBeforeItIsTold() throws IOException {
         StoppedNode node = former(0, TRUCKS + "-1");
         DirectoryIdentity before = identity(0);
-        ClusterRestore unused = ClusterRestore.plan(file, node);
+        ClusterRestore _ = ClusterRestore.plan(file, node);
         assertThat(identity(0)).isEqualTo(before);
         assertThat(node.firstDirectory().resolve("partitions/" + TRUCKS + "-1")).exists();
     }

@@ -69,7 +69,7 @@ record JumpingThreads(ManualEventLoop shared) implements ThreadSource {
                         if (!timer.isCancelled()) {
                             task.run();
                             if (periodNanos >= 0) {
-                                var unused = arm(timer, task, periodNanos, periodNanos);
+                                var _ = arm(timer, task, periodNanos, periodNanos);
                             }
                         }
                     });

@@ -83,7 +83,7 @@ record Credentials(
     /** Whether the certificate and the session that {@link #of} accepted still hold. */
     boolean areValid(HttpCall call) {
         try {
-            Optional<String> unused =
+            Optional<String> _ =
                     withCertificateChecked(call).authorization().map(sessions::resolve);
             return true;
         } catch (RejectedException invalid) {

@@ -112,7 +112,7 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
             fail(call, MediaTypes.DEFAULT, failure);
             return;
         }
-        var unused =
+        var _ =
                 body.thenAcceptAsync(text -> RestResponse.send(call, type, text, threads), threads)
                         .whenComplete(
                                 (sent, failure) -> {

@@ -67,7 +67,7 @@ public final class RestResponse {
             call.close();
             return;
         }
-        var unused =
+        var _ =
                 call.writeAsync(piece.getBytes(UTF_8))
                         .thenAcceptAsync(
                                 written -> {

@@ -50,7 +50,7 @@ final class SimulatedPartition {
     RegistryLog leader() {
         int elected = epoch;
         return new RegistryLog() {
-            /** A deposed leader stays at the end that it last knew. */
+            // A deposed leader stays at the end that it last knew.
             private long knownEnd = history.size();
 
             @Override

@@ -298,7 +298,7 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws ObjectStoreException {
-        var unused = deleteLeavesVersion(key);
+        var _ = deleteLeavesVersion(key);
     }
 
     /** GetBucketVersioning would need a further permission. */

@@ -15,6 +15,7 @@ import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.rpc.RejectionCodec;
 import io.kq.v1.Error;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ final class GatedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
             outcomes.add(
                     item.hasField(error) ? ((Error) item.getField(error)).getReason() : Change.OK);
         }
-        return outcomes;
+        return Collections.unmodifiableList(outcomes);
     }
 
     @Override

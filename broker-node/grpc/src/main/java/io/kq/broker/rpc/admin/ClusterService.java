@@ -122,7 +122,7 @@ public final class ClusterService extends ClusterServiceImplBase {
     public void watchMetadata(
             WatchMetadataRequest request, StreamObserver<WatchMetadataResponse> observer) {
         // The watch reports the topic when it exists.
-        var unused =
+        var _ =
                 catalog.createMissing(Access.current().context(), request.getTopicsList(), false);
         watch.add(
                 (ServerCallStreamObserver<WatchMetadataResponse>) observer,

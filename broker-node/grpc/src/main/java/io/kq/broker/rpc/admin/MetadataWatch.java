@@ -264,7 +264,8 @@ public final class MetadataWatch implements AutoCloseable {
         tell(watcher, metadata.image(), asked == null ? askQuorum() : asked, new HashMap<>());
     }
 
-    private void tell(
+    @SuppressWarnings("ReferenceEquality")
+private void tell(
             Watcher watcher,
             MetadataImage now,
             QuorumNow quorumNow,

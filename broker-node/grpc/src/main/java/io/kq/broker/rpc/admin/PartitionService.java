@@ -132,7 +132,7 @@ public final class PartitionService extends PartitionServiceImplBase {
                                             from,
                                             name -> named.isEmpty() || named.contains(name));
                     // After authorization, so that the error does not reveal which topics exist.
-                    var unused = topics(request.getTopicsList(), metadata.image());
+                    var _ = topics(request.getTopicsList(), metadata.image());
                     return ongoing;
                 });
     }

@@ -135,7 +135,7 @@ final class MemberCall implements SessionPeer, MemberStream {
         List<PartitionOffset> offsets = GroupCodec.offsetsFromProto(commit.getOffsetsList());
         Object request = new Object();
         commits.begin(request, "Session");
-        var unused =
+        var _ =
                 member.commit(commit.getMemberEpoch(), offsets)
                         .whenComplete((result, failure) -> commits.finish(request, failure != null))
                         .thenAccept(

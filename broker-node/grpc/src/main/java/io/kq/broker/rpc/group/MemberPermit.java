@@ -41,7 +41,8 @@ final class MemberPermit {
      *
      * @throws io.kq.protocol.RejectedException PERMISSION_DENIED
      */
-    void require(SessionRequest message) {
+    @SuppressWarnings("ReferenceEquality")
+void require(SessionRequest message) {
         if (message.hasJoin()) {
             JoinGroup join = message.getJoin();
             Joined next = new Joined(join.getGroup(), join.getTopicsList(), join.getTopicPattern());

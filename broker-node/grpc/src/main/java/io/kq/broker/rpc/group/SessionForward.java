@@ -49,7 +49,7 @@ final class SessionForward
         Channel marked =
                 ClientInterceptors.intercept(
                         channel, MetadataUtils.newAttachHeadersInterceptor(headers));
-        var unused =
+        var _ =
                 ClientCalls.asyncBidiStreamingCall(
                         marked.newCall(GroupServiceGrpc.getSessionMethod(), CallOptions.DEFAULT),
                         forward);

@@ -37,7 +37,7 @@ final class ConnectionSlots {
     Slot add(Channel connection) {
         Slot slot = new Slot(connection);
         open.add(slot);
-        var unused = connection.closeFuture().addListener(closed -> slot.free());
+        var _ = connection.closeFuture().addListener(closed -> slot.free());
         regulate();
         return slot;
     }
@@ -58,7 +58,7 @@ final class ConnectionSlots {
         if (open.size() >= openMax && oldest.hasNext()) {
             Slot victim = oldest.next();
             victim.free();
-            var unused = victim.connection.close();
+            var _ = victim.connection.close();
         }
     }
 

@@ -68,7 +68,7 @@ public final class HttpCall implements AutoCloseable {
         this.body = body;
         this.keepAlive = keepAlive;
         this.responseMemory = responseMemory;
-        var unused = ended.thenAccept(onEnd);
+        var _ = ended.thenAccept(onEnd);
         whenEnded(responseMemory::close);
     }
 
@@ -145,7 +145,7 @@ public final class HttpCall implements AutoCloseable {
 
     /** Runs a quick action once the response is written, or has failed. */
     public void whenEnded(Runnable action) {
-        var unused = ended.thenRun(action);
+        var _ = ended.thenRun(action);
     }
 
     /**
@@ -257,7 +257,7 @@ public final class HttpCall implements AutoCloseable {
     private void send(HttpObject part, Consumer<Boolean> written) {
         onLoop(
                 () -> {
-                    var unused =
+                    var _ =
                             connection
                                     .writeAndFlush(part)
                                     .addListener(done -> written.accept(done.isSuccess()));

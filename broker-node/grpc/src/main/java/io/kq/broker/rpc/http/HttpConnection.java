@@ -227,7 +227,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         discarding = true;
         forgetRequest();
         ErrorFormat.Content error = errors.format(status, why);
-        var unused =
+        var _ =
                 channel.writeAndFlush(
                         HttpCall.response(status, error.headers(), error.bytes(), false));
         closeAfter(LINGER);
@@ -250,7 +250,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void close() {
         if (channel.isOpen()) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 

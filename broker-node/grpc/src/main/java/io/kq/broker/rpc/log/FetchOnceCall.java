@@ -114,10 +114,10 @@ final class FetchOnceCall {
         elsewhere.values().forEach(node -> ask(node, nodeBytesMax, waitMillis));
         boolean first = waitMillis > 0;
         for (CompletableFuture<List<FetchData>> part : parts) {
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     part.whenComplete((data, failure) -> partDone(first, data, failure));
         }
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 answer.whenComplete((done, over) -> waits.forEach(wait -> wait.cancel(false)));
     }
 

@@ -58,7 +58,7 @@ final class LeaderCalls {
         ClientCall<Q, A> call =
                 marked.newCall(
                         method, CallOptions.DEFAULT.withDeadlineAfter(RESPONSE_MAX.plus(wait)));
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 answer.whenComplete(
                         (done, failure) -> {
                             if (answer.isCancelled()) {

@@ -132,7 +132,7 @@ final class ListOffsetsCall {
     }
 
     private void ask(Elsewhere node) {
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 LeaderCalls.ask(
                                 serviceContext,
                                 origin,

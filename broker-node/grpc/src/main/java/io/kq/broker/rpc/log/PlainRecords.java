@@ -13,6 +13,7 @@ import io.kq.v1.Header;
 import io.kq.v1.Record;
 import io.kq.v1.Records;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -100,7 +101,7 @@ final class PlainRecords {
                             header.getKey(),
                             header.hasValue() ? header.getValue().toByteArray() : null));
         }
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     /** The records as they are sent to a reader; shares their bytes. */

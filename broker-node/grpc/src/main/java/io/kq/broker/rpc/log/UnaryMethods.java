@@ -119,7 +119,7 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
                     answer.cancel(false);
                     share.close();
                 });
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 answer.whenComplete(
                         (value, failure) -> {
                             if (answer.isCancelled()) {

@@ -85,7 +85,7 @@ public final class ControllerProducerIds implements ProducerIds {
                         .setBrokerId(nodeId)
                         .setBrokerEpoch(epoch)
                         .build();
-        var unused =
+        var _ =
                 controller
                         .submit(
                                 new AllocateProducerIds(nodeId, epoch),

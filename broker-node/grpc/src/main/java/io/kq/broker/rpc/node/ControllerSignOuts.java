@@ -33,7 +33,7 @@ public record ControllerSignOuts(ControllerCalls controller, MetadataSource meta
         SignOut signOut =
                 new SignOut(token.principal().name(), token.issuedAtMillis(), token.endsAtMillis());
         try {
-            var unused = store(signOut).join();
+            var _ = store(signOut).join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RejectedException rejection ? rejection : e;
         }

@@ -63,7 +63,7 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
                             .setLeaderEpoch(deletion.leaderEpoch())
                             .setLogStartOffset(deletion.startOffset()));
         }
-        CompletableFuture<?> unused =
+        CompletableFuture<?> _ =
                 ask(broker, StorageServiceGrpc.getAdvanceLogStartsMethod(), request.build())
                         .whenComplete(
                                 (response, failure) -> {

@@ -87,7 +87,7 @@ public final class GrpcVoterDirectory implements VoterDirectory {
     @Override
     public void announce(HostPort address, String clusterId, List<Voter> voters, int founderId) {
         ManagedChannel channel = loops.channel(address).build();
-        var unused =
+        var _ =
                 UnaryCall.ask(
                                 channel,
                                 BirthServiceGrpc.getFoundMethod(),

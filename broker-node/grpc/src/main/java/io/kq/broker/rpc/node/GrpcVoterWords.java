@@ -68,7 +68,7 @@ public final class GrpcVoterWords implements VoterWords {
         channels.toNode(nodeId)
                 .ifPresent(
                         channel -> {
-                            var unused =
+                            var _ =
                                     UnaryCall.ask(
                                                     channel,
                                                     VoterServiceGrpc.getLeaveQuorumMethod(),

@@ -91,7 +91,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
                     "only the first message of a session may be a registration");
         }
         registration = said;
-        var unused =
+        var _ =
                 sessions.register(said)
                         .whenComplete(
                                 (epoch, failure) -> {
@@ -131,7 +131,7 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     }
 
     private void answer(int brokerId, long epoch, long appliedIndex, boolean wantsShutdown) {
-        var unused =
+        var _ =
                 sessions.heartbeat(brokerId, epoch, appliedIndex, wantsShutdown)
                         .whenComplete(
                                 (answer, failure) -> {

@@ -52,6 +52,7 @@ final class CallGuard implements ServerInterceptor {
     }
 
     @Override
+@SuppressWarnings("ReferenceEquality")
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (!believing) {

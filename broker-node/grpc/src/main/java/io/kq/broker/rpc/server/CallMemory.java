@@ -168,7 +168,7 @@ final class CallMemory {
         @Override
         public synchronized void started(CompletableFuture<?> work) {
             workCount++;
-            var unused = work.whenComplete((result, failure) -> workEnded());
+            var _ = work.whenComplete((result, failure) -> workEnded());
         }
 
         private synchronized void workEnded() {

@@ -87,7 +87,7 @@ final class MultiplexService extends MultiplexServiceImplBase implements AutoClo
             MethodCounts calls = counts.of(method.descriptor());
             long startNanos = clock.nanoTime();
             calls.begin();
-            var unused =
+            var _ =
                     method.call(request)
                             .whenComplete(
                                     (message, failure) -> {

@@ -18,7 +18,7 @@ final class CancellableCalls {
             StreamObserver<A> observer, CompletableFuture<T> work, Function<T, A> response) {
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCancelHandler(() -> work.cancel(false));
-        var unused =
+        var _ =
                 work.whenComplete(
                         (value, failure) -> {
                             if (failure == null) {
@@ -34,7 +34,7 @@ final class CancellableCalls {
             CompletableFuture<T> source, Function<T, R> mapping, Consumer<T> undo) {
         CompletableFuture<R> result = new CompletableFuture<>();
         var unusedCancellation = result.whenComplete((done, failure) -> source.cancel(false));
-        var unused =
+        var _ =
                 source.thenAccept(
                                 value -> {
                                     if (!result.complete(mapping.apply(value))) {

@@ -228,7 +228,7 @@ public final class DelegatedLog implements ClientLog {
                         .addExpected(toProto(partition, expected))
                         .addOffsets(toProto(partition, next))
                         .build();
-        var unused = ask(GroupServiceGrpc.getCommitOffsetsMethod(), request);
+        var _ = ask(GroupServiceGrpc.getCommitOffsetsMethod(), request);
     }
 
     private static GroupOffset toProto(TopicPartition partition, Commit commit) {

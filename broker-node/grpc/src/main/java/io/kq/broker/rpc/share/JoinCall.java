@@ -69,7 +69,7 @@ final class JoinCall {
                         () -> {
                             if (!over && byClient) {
                                 // After the heartbeat in flight, which may be the one that joins.
-                                var unused = heartbeat.whenComplete((done, failure) -> leave());
+                                var _ = heartbeat.whenComplete((done, failure) -> leave());
                             }
                             over = true;
                         });
@@ -83,7 +83,7 @@ final class JoinCall {
                         member.groupId(),
                         member.memberId(),
                         member.principal());
-        var unused = CancellableCalls.attempt(() -> MemberExit.run(node, own));
+        var _ = CancellableCalls.attempt(() -> MemberExit.run(node, own));
     }
 
     private void beat() {
@@ -92,7 +92,7 @@ final class JoinCall {
         }
         CompletableFuture<ShareHeartbeatReply> sent = CancellableCalls.attempt(this::send);
         heartbeat = sent;
-        var unused =
+        var _ =
                 sent.whenComplete(
                         (reply, failure) -> node.timers().submit(() -> onReply(reply, failure)));
     }

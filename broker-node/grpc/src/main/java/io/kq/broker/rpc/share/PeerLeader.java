@@ -106,7 +106,7 @@ record PeerLeader(NodeChannels channels, int nodeId) implements ShareLeader {
                     call.request(2);
                     call.sendMessage(request);
                     call.halfClose();
-                    var unused =
+                    var _ =
                             result.whenComplete(
                                     (done, failure) -> {
                                         if (result.isCancelled()) {

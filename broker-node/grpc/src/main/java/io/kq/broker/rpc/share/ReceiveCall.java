@@ -92,7 +92,7 @@ final class ReceiveCall {
 
     /** Cancelling the response ends all waits. */
     CompletableFuture<ReceiveResponse> start() {
-        var unused = response.whenComplete((done, failure) -> cancelRunning());
+        var _ = response.whenComplete((done, failure) -> cancelRunning());
         round(true);
         return response;
     }
@@ -105,7 +105,7 @@ final class ReceiveCall {
         if (response.isDone()) {
             return;
         }
-        var unused =
+        var _ =
                 CancellableCalls.attempt(() -> look(first))
                         .whenComplete(
                                 (round, failure) -> {
@@ -210,7 +210,7 @@ final class ReceiveCall {
             CompletableFuture<Boolean> one =
                     track(() -> leaders.apply(leaderId).await(wanted(leaderId, asked, wait)));
             waits.add(one);
-            var unused =
+            var _ =
                     one.whenComplete(
                             (available, failure) -> {
                                 if (failure != null && !one.isCancelled()) {
@@ -235,7 +235,7 @@ final class ReceiveCall {
         }
         CompletableFuture<T> call = CancellableCalls.attempt(start);
         running.add(call);
-        var unused = call.whenComplete((done, failure) -> running.remove(call));
+        var _ = call.whenComplete((done, failure) -> running.remove(call));
         if (response.isDone()) {
             call.cancel(false);
         }

@@ -60,7 +60,7 @@ class OpenStreamsTest {
 
     private Stream begin(String token, Duration left, Duration lifetime) {
         Stream stream = new Stream();
-        var unused =
+        var _ =
                 streams.start(
                         stream,
                         new Login.Token(token, clock.epochMillis() + left.toMillis()),

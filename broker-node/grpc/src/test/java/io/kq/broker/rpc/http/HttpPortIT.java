@@ -84,7 +84,7 @@ class HttpPortIT {
         RawHttpClient waiting = sending(get("/held"));
         RawHttpClient silent = sending("");
         for (int i = 0; i < HttpLimits.SINGLE_USE_MAX + 50; i++) {
-            RawHttpClient unused = sending("");
+            RawHttpClient _ = sending("");
         }
         assertThat(sending(get("/")).response()).endsWith("ok");
         assertThat(silent.rest()).isEmpty();
@@ -105,7 +105,7 @@ class HttpPortIT {
     @Test
     void largeRequestsShareABudgetThatSmallOnesBypass() throws IOException {
         for (int count = 1; count <= 2; count++) {
-            RawHttpClient unused = sending(post("/held", 2_000_000));
+            RawHttpClient _ = sending(post("/held", 2_000_000));
             int expected = count;
             eventually("the request has arrived", () -> held.size() == expected);
         }

@@ -128,6 +128,6 @@ final class TestNode implements AutoCloseable, NodeChannels {
         peers.values().forEach(ManagedChannel::shutdownNow);
         server.shutdownNow();
         plane.close();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 }

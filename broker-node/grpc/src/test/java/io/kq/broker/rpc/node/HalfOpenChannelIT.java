@@ -95,7 +95,7 @@ class HalfOpenChannelIT {
     void reportsHowLongAnUnfencedNodeHasBeenOutOfReach() {
         metadata.broker(1, 9092, 1);
         for (int second = 0; second <= 20; second++) {
-            var unused = call(1);
+            var _ = call(1);
             clock.advance(Duration.ofSeconds(1));
         }
         assertThat(channels.oldestConnect())

@@ -98,7 +98,7 @@ class LyingFollowerIT {
         server.shutdownNow();
         registry.close();
         service.close();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         assertThat(faults).isEmpty();
         eventually("all slices closed", () -> store.log(partition).openSlices() == 0);
     }

@@ -114,12 +114,12 @@ class LyingLeaderIT {
     }
 
     private static Arguments lie(String name, Function<Asked, ReplicaData.Builder> push) {
-        BiConsumer<Asked, Void> said = (asked, unused) -> asked.push(push.apply(asked));
+        BiConsumer<Asked, Void> said = (asked, _) -> asked.push(push.apply(asked));
         return Arguments.of(name, said);
     }
 
     private static Arguments message(String name, byte[] bytes) {
-        BiConsumer<Asked, Void> said = (asked, unused) -> asked.send(bytes);
+        BiConsumer<Asked, Void> said = (asked, _) -> asked.send(bytes);
         return Arguments.of(name, said);
     }
 

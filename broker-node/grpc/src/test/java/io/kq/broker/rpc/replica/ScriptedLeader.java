@@ -153,7 +153,7 @@ final class ScriptedLeader implements AutoCloseable, NodeChannels {
     public void close() {
         channel.shutdownNow();
         server.shutdownNow();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 
     /** What a follower's node says on one stream. */

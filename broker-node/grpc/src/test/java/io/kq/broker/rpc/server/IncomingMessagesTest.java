@@ -90,7 +90,7 @@ class IncomingMessagesTest {
             assertThat(budget.usedBytes()).isLessThanOrEqualTo(BYTES_MAX + messageBytes);
             if (sent.get(i) == messageBytes) {
                 streams.remove(i).release();
-                sent.remove(i);
+                sent.remove(/* index */ i);
             }
         }
 

@@ -165,7 +165,7 @@ class NodeServerIT {
                 new NodeGate());
         ManagedChannel toNode = loops.channel(new HostPort("127.0.0.1", server.nodePort())).build();
         try {
-            var unused =
+            var _ =
                     TopicServiceGrpc.newFutureStub(channel)
                             .getTopic(GetTopicRequest.getDefaultInstance());
             occupied.get(1, TimeUnit.MINUTES);

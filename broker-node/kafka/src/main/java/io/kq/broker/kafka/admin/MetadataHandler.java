@@ -113,7 +113,7 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
         }
         CompletableFuture<Void> released = new CompletableFuture<>();
         request.onCancel(() -> released.complete(null));
-        var unused =
+        var _ =
                 settled.thenRunAsync(
                         () -> released.complete(null), request.connection().eventLoop());
         return released;

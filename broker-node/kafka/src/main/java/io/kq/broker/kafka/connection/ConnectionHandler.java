@@ -88,7 +88,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         server.traffic().connected();
-        var unused = apis.whenComplete((table, failure) -> connection.run(this::advance));
+        var _ = apis.whenComplete((table, failure) -> connection.run(this::advance));
     }
 
     @Override
@@ -279,7 +279,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         if (disconnected && (closeReason != null || (apis.isDone() && !yields))) {
             finish();
         } else if (closeReason != null) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 
@@ -317,7 +317,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
         ChannelHandlerContext socketEnd = channel.pipeline().firstContext();
         if (socketEnd != null) {
             // Past TLS, which would wait to send its close_notify to a client that does not read.
-            var unused = socketEnd.close();
+            var _ = socketEnd.close();
         }
     }
 

@@ -275,7 +275,7 @@ final class Dispatcher {
             long sinceNanos = started.atNanos() + exchange.expectedWait().toNanos();
             pending.begin(exchange, exchange.apiName(), sinceNanos);
         }
-        var unused =
+        var _ =
                 handled.whenComplete(
                         (reply, failure) -> {
                             if (!connection.run(() -> complete(started, reply, failure))) {

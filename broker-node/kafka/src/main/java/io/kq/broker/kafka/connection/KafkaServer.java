@@ -92,7 +92,7 @@ public final class KafkaServer implements KafkaAcceptor, AutoCloseable {
 
     /** Does most of the class loading that the first client would wait for. Blocking. */
     public static void loadProtocol() {
-        var unused = ApiKeys.values();
+        var _ = ApiKeys.values();
     }
 
     /** Applies a changed {@link ConnectionLimits#inflightBytesMax}. */

@@ -80,7 +80,7 @@ final class ResponseWriter {
         if (last) {
             queue.remove();
         }
-        var unused =
+        var _ =
                 channel.write(part)
                         .addListener(
                                 result -> {

@@ -103,7 +103,7 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
             CompletableFuture<ShareFetchResult> fetch,
             CompletableFuture<Map<TopicIdPartition, RejectedException>> stored) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        var unused =
+        var _ =
                 fetch.thenAcceptBoth(
                                 stored,
                                 (fetched, errors) -> {

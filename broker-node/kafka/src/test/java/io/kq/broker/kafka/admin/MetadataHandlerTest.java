@@ -108,7 +108,7 @@ class MetadataHandlerTest {
     @Test
     void cancelledRequestDoesNotWaitForTheFailover() {
         metadata.topic("t", Map.of(), 1);
-        var unused = loseController(1);
+        var _ = loseController(1);
         MetadataRequestData request = Requests.metadata("t");
         HandlerDriver driver = apis.driver(TestPolicy.ROOT, request);
 

@@ -63,7 +63,7 @@ class KeyCollisionsTest {
     }
 
     /** An array that Kafka's classes keep in a hash table, in the request or its response. */
-    private record Keyed(String name, Function<Keys, ApiMessage> request) {
+    record Keyed(String name, Function<Keys, ApiMessage> request) {
         @Override
         public String toString() {
             return name;

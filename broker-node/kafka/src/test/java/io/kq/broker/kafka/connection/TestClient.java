@@ -119,7 +119,7 @@ final class TestClient {
 
     void close() {
         // Not channel.close(), which also cancels the timers of the embedded event loop.
-        var unused = channel.pipeline().close();
+        var _ = channel.pipeline().close();
         channel.runPendingTasks();
         channel.releaseOutbound();
     }

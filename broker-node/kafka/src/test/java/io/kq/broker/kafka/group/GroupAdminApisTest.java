@@ -56,7 +56,7 @@ class GroupAdminApisTest {
     Stream<DynamicTest> describesAtEveryVersion() {
         return wire.everyVersion(
                 ApiKeys.DESCRIBE_GROUPS,
-                (version, unused) -> {
+                (version, _) -> {
                     DescribeGroupsRequestData request =
                             new DescribeGroupsRequestData()
                                     .setGroups(
@@ -126,7 +126,7 @@ class GroupAdminApisTest {
         policy.allow("ann", AclOperation.READ, Resource.group("connect"));
         return wire.everyVersion(
                 ApiKeys.LIST_GROUPS,
-                (version, unused) -> {
+                (version, _) -> {
                     ListGroupsRequestData all = new ListGroupsRequestData();
                     assertThat(list(wire, all, version))
                             .containsExactly(

@@ -195,7 +195,7 @@ public final class HandlerDriver implements KafkaConnection {
 
         @Override
         public void onCancel(Runnable action) {
-            var unused = connection.disconnected.thenRunAsync(action, EVENT_LOOP);
+            var _ = connection.disconnected.thenRunAsync(action, EVENT_LOOP);
         }
 
         @Override

@@ -81,7 +81,7 @@ final class Producer {
     }
 
     private void continueAfter(CompletableFuture<Void> step) {
-        var unused =
+        var _ =
                 step.whenComplete(
                         (done, failure) -> {
                             if (failure != null) {

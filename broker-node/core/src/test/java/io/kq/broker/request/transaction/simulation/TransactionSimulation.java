@@ -60,7 +60,7 @@ final class TransactionSimulation {
 
     History run() {
         step();
-        var unused = world.runUntil(FAULTS, () -> false);
+        var _ = world.runUntil(FAULTS, () -> false);
         world.faulty = false;
         applications.forEach(application -> application.commits = 0);
         history.check(
@@ -123,7 +123,7 @@ final class TransactionSimulation {
             one(applications).kill();
         } else if (kind < 97) {
             String id = one(IDS);
-            var unused =
+            var _ =
                     world.call(
                             () ->
                                     cluster.submit(

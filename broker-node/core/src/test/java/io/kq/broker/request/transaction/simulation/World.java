@@ -99,7 +99,7 @@ final class World {
             Supplier<CompletableFuture<T>> handler,
             CompletableFuture<T> result) {
         CompletableFuture<T> handled = completedFuture(handler).thenCompose(Supplier::get);
-        var unused =
+        var _ =
                 handled.whenComplete(
                         (value, failure) -> {
                             inFlight.count--;

@@ -66,7 +66,7 @@ final class IsrPolicy {
 
     private static List<Integer> withoutLeader(LeaderState state) {
         List<Integer> rest = new ArrayList<>(state.isr().committed());
-        rest.remove((Integer) state.term().nodeId());
+        rest.remove(/* element */ (Integer) state.term().nodeId());
         return withoutUnproposable(rest, state);
     }
 

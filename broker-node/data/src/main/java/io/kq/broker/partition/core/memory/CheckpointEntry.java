@@ -76,7 +76,7 @@ public record CheckpointEntry(long highWatermark, int watermarkEpoch, List<Absen
             absences.stream()
                     .filter(absence -> absence.outage().isOngoing(broker))
                     .findFirst()
-                    .or(() -> Optional.of(begun).filter(unused -> inSync))
+                    .or(() -> Optional.of(begun).filter(_ -> inSync))
                     .ifPresent(ongoing::add);
         }
         return ongoing.equals(absences)

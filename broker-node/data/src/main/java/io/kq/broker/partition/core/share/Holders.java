@@ -3,6 +3,7 @@ package io.kq.broker.partition.core.share;
 import static java.util.Objects.requireNonNull;
 
 import io.kq.runtime.Invariant;
+import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -214,7 +215,7 @@ final class Holders {
                 found.add(lock.over(start, end));
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /**

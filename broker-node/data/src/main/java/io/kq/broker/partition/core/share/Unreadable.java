@@ -1,5 +1,6 @@
 package io.kq.broker.partition.core.share;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -73,6 +74,6 @@ public final class Unreadable {
                 }
             }
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 }

@@ -238,16 +238,20 @@ class FollowerCoreTest {
     /** Rule 7 (R14). */
     @Test
     void haltsInsteadOfTruncatingBelowItsHighWatermark() {
-        isFollowing(50);
-        step(new SubscriptionLost(1));
-        now = PAUSE;
-        step(new Ticked());
-        diverge(4, 49, 4, 60);
+        divergeBelowHighWatermark();
         assertThat(effects).containsExactly(new Halt(49, 50));
         assertThat(state.phase()).isEqualTo(Phase.HALTED);
         now = 100 * PAUSE;
         step(new Ticked());
         assertThat(effects).isEmpty();
+    }
+
+    private void divergeBelowHighWatermark() {
+        isFollowing(50);
+        step(new SubscriptionLost(1));
+        now = PAUSE;
+        step(new Ticked());
+        diverge(4, 49, 4, 60);
     }
 
     /** Rules 5 and 7: an empty log has no committed record to lose. */
@@ -264,7 +268,8 @@ class FollowerCoreTest {
     /** Rule 7: the next leader may have what this one lacks. */
     @Test
     void aNewEpochGivesAHaltedReplicaAnotherChance() {
-        haltsInsteadOfTruncatingBelowItsHighWatermark();
+        divergeBelowHighWatermark();
+        assertThat(state.phase()).isEqualTo(Phase.HALTED);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 1, History.FIRST)));
         assertThat(effects).containsExactly(new Subscribe(5, 3, EPOCH + 1, 100, 5));
     }
@@ -272,18 +277,22 @@ class FollowerCoreTest {
     /** Rule 7's exception. */
     @Test
     void truncatesBelowItsHighWatermarkAfterAnUncleanElection() {
+        truncateAfterUncleanElection();
+        assertThat(state.highWatermark()).isEqualTo(49);
+    }
+
+    private void truncateAfterUncleanElection() {
         isFollowing(50);
         step(new LeaderChanged(new FollowedLeader(5, EPOCH + 2, new History(EPOCH + 1))));
         step(new Diverged(2, EPOCH + 2, 4, 49, 4, 60));
         assertThat(effects).containsExactly(new Cut(49));
         step(new LogChanged(new LogEnds(20, 49, 20, 4)));
-        assertThat(state.highWatermark()).isEqualTo(49);
     }
 
     /** Rule 7's exception holds until the new leader has said what is committed. */
     @Test
     void truncatesInStepsAfterAnUncleanElection() {
-        truncatesBelowItsHighWatermarkAfterAnUncleanElection();
+        truncateAfterUncleanElection();
         step(new Diverged(3, EPOCH + 2, 3, 45, 3, 49));
         assertThat(effects).containsExactly(new Cut(45));
     }

@@ -256,7 +256,7 @@ public final class BackupFeature {
                         }
                     }
                 };
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         step, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
         host.stop()

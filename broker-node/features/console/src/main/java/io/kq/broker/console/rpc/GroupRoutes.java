@@ -106,7 +106,7 @@ final class GroupRoutes {
         TreeSet<TopicPartition> partitions =
                 new TreeSet<>(
                         Comparator.comparing(TopicPartition::getTopic)
-                                .thenComparing(TopicPartition::getPartition));
+                                .thenComparingInt(TopicPartition::getPartition));
         group.getMembersList().forEach(member -> partitions.addAll(member.getAssignedList()));
         group.getOffsetsList()
                 .forEach(

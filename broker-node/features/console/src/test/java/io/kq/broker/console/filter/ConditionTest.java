@@ -183,7 +183,7 @@ class ConditionTest {
         int evaluated = 0;
         for (int seed = 0; seed < SEEDS; seed++) {
             try {
-                boolean unused = matches("value" + anyText(RandomSource.seeded(seed)), ORDER);
+                boolean _ = matches("value" + anyText(RandomSource.seeded(seed)), ORDER);
                 evaluated++;
             } catch (RejectedException rejection) {
                 assertThat(rejection).as("seed %d", seed).hasMessageContaining("at character");

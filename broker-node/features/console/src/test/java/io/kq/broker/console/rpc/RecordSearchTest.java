@@ -178,7 +178,7 @@ class RecordSearchTest {
                         .channel(
                                 () -> {
                                     if (count > 1) {
-                                        var unused = nestedSearches(routes, count - 1);
+                                        var _ = nestedSearches(routes, count - 1);
                                     }
                                 });
         return offsets(read(routes, HeapBudget.unlimited(), log, "search", "K0").getPartitions(0));

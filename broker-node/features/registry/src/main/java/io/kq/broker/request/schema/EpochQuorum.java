@@ -32,7 +32,7 @@ final class EpochQuorum {
         AtomicInteger agreeing = new AtomicInteger();
         AtomicInteger possible = new AtomicInteger(reports.size());
         for (CompletableFuture<Integer> report : reports) {
-            var unused =
+            var _ =
                     report.whenComplete(
                             (reported, failure) -> {
                                 if (failure == null && reported == epoch) {

@@ -184,7 +184,7 @@ final class RegistryRouter implements AutoCloseable {
             RegistryLog log, LogPosition from, Duration timeout) {
         if (restore.isPending()) {
             // The caller may hold the replica's lock, which the writer needs, so it does not wait.
-            var unused = run(writes, TIMEOUT, () -> restore.apply(writer, log));
+            var _ = run(writes, TIMEOUT, () -> restore.apply(writer, log));
             throw new RejectedException(
                     ErrorCode.NOT_READY, "its schemas are being restored from a backup");
         }
@@ -267,7 +267,7 @@ final class RegistryRouter implements AutoCloseable {
         RegistryLog log = logOf(leader);
         Supplier<R> change =
                 () -> {
-                    boolean unused = restore.apply(writer, log);
+                    boolean _ = restore.apply(writer, log);
                     return writer.write(log, write.decide());
                 };
         return host.capacity()

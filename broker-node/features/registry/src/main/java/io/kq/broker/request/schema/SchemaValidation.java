@@ -47,7 +47,7 @@ final class SchemaValidation implements RecordSchemas {
             SchemaRules rules, RecordFields records, boolean refreshed, boolean brief) {
         if (clock.nanoTime() - refreshedNanos > REFRESH_NANOS
                 && refreshing.compareAndSet(false, true)) {
-            var unused =
+            var _ =
                     refresh()
                             .whenComplete(
                                     (done, failure) -> {

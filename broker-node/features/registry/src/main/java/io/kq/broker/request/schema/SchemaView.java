@@ -75,7 +75,7 @@ public final class SchemaView {
 
     /** The versions that have this id. */
     public Stream<VersionRecord> uses(int id, boolean includeDeleted) {
-        SchemaDefinition unused = byId(id);
+        SchemaDefinition _ = byId(id);
         return state.uses(id).filter(use -> includeDeleted || use.isLive()).filter(this::mayRead);
     }
 
@@ -86,7 +86,7 @@ public final class SchemaView {
 
     /** The parsed schema of an id. */
     public ParsedSchema parsed(int id) {
-        SchemaDefinition unused = byId(id);
+        SchemaDefinition _ = byId(id);
         return snapshot.parsed(id);
     }
 

@@ -33,7 +33,7 @@ public final class ConfigRules {
                                         own.normalize().filter(kept -> !change.clearRules()),
                                         own.mode().filter(kept -> !change.clearMode())));
         if (change.set().hasRules() || change.clearRules()) {
-            RegistryMode unused = requireWritable(state, subject);
+            RegistryMode _ = requireWritable(state, subject);
         }
         Optional<RegistryMode> importing = Optional.of(RegistryMode.IMPORT);
         if (after.mode().equals(importing)

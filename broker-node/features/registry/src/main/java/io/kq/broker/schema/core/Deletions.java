@@ -33,7 +33,7 @@ public final class Deletions {
                 target.version() == 0
                         ? ofSubject(snapshot, target.subject(), permanent)
                         : List.of(one(snapshot, target, permanent));
-        RegistryMode unused = ConfigRules.requireWritable(state, target.subject());
+        RegistryMode _ = ConfigRules.requireWritable(state, target.subject());
         Set<VersionRecord> remaining = new HashSet<>(doomed);
         doomed.forEach(version -> requireUnreferenced(state, version, remaining, permanent));
         List<RegistryRecord> records = new ArrayList<>();

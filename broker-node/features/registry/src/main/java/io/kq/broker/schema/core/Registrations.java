@@ -206,7 +206,7 @@ public final class Registrations {
                 && !definition.equals(candidate.given())) {
             // Formatting can take a schema past a limit, and what is stored must parse.
             try (Reservation memory = snapshot.parsing().open("Parsing the formatted schema")) {
-                ParsedSchema unused = snapshot.parse(definition, memory);
+                ParsedSchema _ = snapshot.parse(definition, memory);
             }
         }
         return storing(snapshot.state(), definition, version);

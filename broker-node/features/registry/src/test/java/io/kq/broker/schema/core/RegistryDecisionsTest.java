@@ -342,7 +342,7 @@ class RegistryDecisionsTest {
             for (int step = 0; step < 30; step++) {
                 NewSchema schema = anySchema(random);
                 Object prepared = outcome(() -> PreparedRegistration.of(snapshot, schema));
-                Object unused = outcome(() -> changeAnything(random));
+                Object _ = outcome(() -> changeAnything(random));
                 if (prepared instanceof PreparedRegistration early) {
                     Object expected = outcome(() -> Registrations.register(snapshot, schema));
                     assertThat(outcome(() -> early.decide(snapshot)))

@@ -80,7 +80,7 @@ record SaslAuthenticateHandler(KafkaAuthenticator authenticator)
     private static CompletionStage<Reply> delayed(KafkaRequest<?> request, Reply reply) {
         CompletableFuture<Reply> later = new CompletableFuture<>();
         request.onCancel(() -> later.complete(reply));
-        var unused =
+        var _ =
                 request.connection()
                         .eventLoop()
                         .schedule(
