@@ -35,7 +35,7 @@
             <goals><goal>build-classpath</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <excludeArtifactIds>kq-log-store,rocksdbjni,jna</excludeArtifactIds>
+              <excludeArtifactIds>kq-log-store,rocksdbjni</excludeArtifactIds>
               <prefix>@lib@</prefix>
               <fileSeparator>/</fileSeparator>
               <pathSeparator>:</pathSeparator>

@@ -59,7 +59,7 @@ mkdir -p "$system"/{etc,opt,tmp,usr/bin} "$layout/blobs/sha256"
 container/stage.sh "$distribution" "$application"
 
 # Machine code for other kinds of machines is more than half of the distribution.
-for library in rocksdbjni zstd-jni snappy-java lz4-java jna ratis-thirdparty-misc; do
+for library in rocksdbjni zstd-jni snappy-java lz4-java ratis-thirdparty-misc; do
   jar=$(find "$application/opt/kq/lib" -name "$library-[0-9]*.jar")
   mkdir -p "$work/jars/$library"
   (

@@ -9,7 +9,6 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
-    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
   <build>

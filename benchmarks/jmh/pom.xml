@@ -18,7 +18,6 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-metadata-raft</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-protocol</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId></dependency>
-    <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency>
       <!-- benchmarks/compare.sh adds the jar of the Kafka that it has downloaded. -->
       <groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope>

@@ -277,7 +277,6 @@ class ContainerIT {
                 "zstd-jni",
                 "lz4-java",
                 "snappy-java",
-                "jna",
                 "netty-transport-native-epoll",
                 "netty-tcnative-boringssl-static",
                 "ratis-thirdparty-misc"

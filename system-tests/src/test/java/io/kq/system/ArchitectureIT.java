@@ -187,7 +187,6 @@ class ArchitectureIT {
         passport("org.rocksdb..", "io.kq.log.index..");
         passport("org.yaml..", "io.kq.broker.compose..");
         passport("software.amazon..", "io.kq.remote.s3..");
-        passport("com.sun.jna..", "io.kq.log.io..");
         passport("io.grpc..", "io.kq..rpc..", "io.kq.v1..", "io.kq.internal..");
         passport(
                 "io.netty..",

@@ -201,21 +201,6 @@ class BrokerMainIT {
     }
 
     @Test
-    void aNodeThatCannotReachTheCLibraryNotesThatAndRunsOn() {
-        assumeTrue(System.getProperty("os.name").equals("Linux"));
-        try (NodeProcess node = alone(Map.of())) {
-            node.addJvmOption("-Djna.nounpack=true -Djna.nosys=true");
-            node.start();
-            node.awaitReady();
-
-            eventually("noted", () -> node.log().contains("Cannot lock the JVM's code"));
-            assertThat(node.errors()).isEmpty();
-            node.stop();
-            assertThat(node.log()).contains("Stopped");
-        }
-    }
-
-    @Test
     void kafkasVolumeIsRefusedUntouched() throws IOException {
         Path data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("meta.properties"), "version=1\nnode.id=1\ncluster.id=a\n");

@@ -39,7 +39,7 @@ final class ClusterLayout implements AutoCloseable {
                     "group.initial.rebalance.delay.ms=0",
                     "num.network.threads=2",
                     "balancer.bootstrap.automatic=false",
-                    // It needs JNA, which sets system properties.
+                    // Tests write too little to gain from it.
                     "log.preallocate=false");
 
     private static final int VOTERS_MAX = 3;

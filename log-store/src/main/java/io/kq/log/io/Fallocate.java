@@ -1,6 +1,5 @@
 package io.kq.log.io;
 
-import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,16 +8,18 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Linux's fallocate(2), for which Java 17 has no method. */
+/** Linux's fallocate(2), for which Java has no method. */
 final class Fallocate implements BlockAllocator {
 
-    private static final int O_WRONLY = 1;
-    private static final int O_CLOEXEC = 0x80000;
     private static final int FALLOC_FL_KEEP_SIZE = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Fallocate.class);
 
-    private Fallocate() {}
+    private final CLibrary libc;
+
+    private Fallocate(CLibrary libc) {
+        this.libc = libc;
+    }
 
     /**
      * Returns an allocator if {@code directory} is on ext4. XFS preallocates by itself, Btrfs would
@@ -26,11 +27,10 @@ final class Fallocate implements BlockAllocator {
      */
     static Optional<BlockAllocator> in(Path directory) {
         try {
-            if (!Files.getFileStore(directory).type().equals("ext4") || !Platform.is64Bit()) {
+            if (!Files.getFileStore(directory).type().equals("ext4")) {
                 return Optional.empty();
             }
-            CLibrary.link(Libc.class);
-            return Optional.of(new Fallocate());
+            return Optional.of(new Fallocate(CLibrary.link()));
         } catch (IOException e) {
             LOG.info(
                     "Segments are not preallocated directory={} cause={}", directory, e.toString());
@@ -43,11 +43,10 @@ final class Fallocate implements BlockAllocator {
      */
     @Override
     public void allocate(Path file, long position, long sizeBytes) {
-        int descriptor = Libc.open(file.toString(), O_WRONLY | O_CLOEXEC);
-        if (descriptor >= 0) {
-            Libc.fallocate(descriptor, FALLOC_FL_KEEP_SIZE, position, sizeBytes);
-            Libc.close(descriptor);
-        }
+        libc.openForWriting(file).ifPresent(descriptor -> {
+            libc.fallocate(descriptor, FALLOC_FL_KEEP_SIZE, position, sizeBytes);
+            libc.close(descriptor);
+        });
     }
 
     /** Truncates the file to its current size natively, because a channel would skip that call. */
@@ -55,21 +54,11 @@ final class Fallocate implements BlockAllocator {
     public void trim(Path file) {
         try {
             BasicFileAttributes before = Files.readAttributes(file, BasicFileAttributes.class);
-            if (Libc.truncate(file.toString(), before.size()) == 0) {
+            if (libc.truncate(file, before.size()) == 0) {
                 Files.setLastModifiedTime(file, before.lastModifiedTime());
             }
         } catch (IOException e) {
             LOG.debug("Could not release preallocated space file={} cause={}", file, e.toString());
         }
-    }
-
-    private static final class Libc {
-        static native int truncate(String path, long length);
-
-        static native int open(String path, int flags);
-
-        static native int fallocate(int descriptor, int mode, long offset, long length);
-
-        static native int close(int descriptor);
     }
 }

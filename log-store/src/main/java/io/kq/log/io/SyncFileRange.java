@@ -1,19 +1,15 @@
 package io.kq.log.io;
 
-import com.sun.jna.LastErrorException;
-import com.sun.jna.Platform;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Linux's sync_file_range(2), for which Java 17 has no method. */
+/** Linux's sync_file_range(2), for which Java has no method. */
 final class SyncFileRange implements Writeback {
-
-    private static final int O_WRONLY = 1;
-    private static final int O_CLOEXEC = 0x80000;
 
     /** SYNC_FILE_RANGE_WAIT_BEFORE, _WRITE and _WAIT_AFTER. The wait lets callers set a pace. */
     private static final int WRITE_AND_WAIT = 1 | 2 | 4;
@@ -22,7 +18,11 @@ final class SyncFileRange implements Writeback {
 
     private static final Logger LOG = LoggerFactory.getLogger(SyncFileRange.class);
 
-    private SyncFileRange() {}
+    private final CLibrary libc;
+
+    private SyncFileRange(CLibrary libc) {
+        this.libc = libc;
+    }
 
     /**
      * Empty unless {@code directory} is on ext4: closing a descriptor can make XFS free its own
@@ -30,7 +30,7 @@ final class SyncFileRange implements Writeback {
      */
     static Optional<Writeback> in(Path directory) {
         try {
-            if (!Files.getFileStore(directory).type().equals("ext4") || !Platform.is64Bit()) {
+            if (!Files.getFileStore(directory).type().equals("ext4")) {
                 return Optional.empty();
             }
             return Optional.of(link());
@@ -45,39 +45,30 @@ final class SyncFileRange implements Writeback {
 
     /** Tries the call, which a sandbox may refuse. Every later error is then a failed write. */
     static Writeback link() throws IOException {
-        CLibrary.link(Libc.class);
-        try {
-            Libc.sync_file_range(-1, 0, 0, WRITE_AND_WAIT);
-        } catch (LastErrorException e) {
-            if (e.getErrorCode() != EBADF) {
-                throw new IOException(e.getMessage(), e);
-            }
+        CLibrary libc = CLibrary.link();
+        int error = libc.syncFileRange(-1, 0, 0, WRITE_AND_WAIT);
+        if (error != EBADF) {
+            check(error);
         }
-        return new SyncFileRange();
+        return new SyncFileRange(libc);
     }
 
     @Override
     public void write(Path file) throws IOException {
-        int descriptor = Libc.open(file.toString(), O_WRONLY | O_CLOEXEC);
-        if (descriptor < 0) {
+        OptionalInt descriptor = libc.openForWriting(file);
+        if (descriptor.isEmpty()) {
             return;
         }
         try {
-            Libc.sync_file_range(descriptor, 0, 0, WRITE_AND_WAIT);
-        } catch (LastErrorException e) {
-            throw new IOException(e.getMessage(), e);
+            check(libc.syncFileRange(descriptor.getAsInt(), 0, 0, WRITE_AND_WAIT));
         } finally {
-            Libc.close(descriptor);
+            libc.close(descriptor.getAsInt());
         }
     }
 
-    private static final class Libc {
-        static native int open(String path, int flags);
-
-        /** A length of 0 reaches to the end of the file. */
-        static native int sync_file_range(int descriptor, long offset, long length, int flags)
-                throws LastErrorException;
-
-        static native int close(int descriptor);
+    private static void check(int error) throws IOException {
+        if (error != 0) {
+            throw new IOException("sync_file_range failed with errno " + error);
+        }
     }
 }

@@ -24,7 +24,6 @@ public final class NativeDirectory {
             List.of(
                     "ZstdTempFolder",
                     "org.xerial.snappy.tempdir",
-                    "jna.tmpdir",
                     "io.netty.native.workdir",
                     "org.apache.ratis.thirdparty.io.netty.native.workdir");
 

@@ -36,7 +36,6 @@ public final class MemoryAdvice {
     }
 
     private static void begin(ScheduledExecutorService thread) throws IOException {
-        CLibrary.link(Libc.class);
         lookLater(thread, written());
     }
 
@@ -52,7 +51,7 @@ public final class MemoryAdvice {
             lookLater(thread, now);
             return;
         }
-        ResidentCode.keep(CodeMapping.in(read("maps")));
+        ResidentCode.keep(CLibrary.link(), CodeMapping.in(read("maps")));
         thread.shutdown();
     }
 

@@ -1,5 +1,6 @@
 package io.kq.broker.paging;
 
+import io.kq.log.io.CLibrary;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -11,14 +12,16 @@ import org.slf4j.LoggerFactory;
  * leaderships (ADR 39).
  */
 final class ResidentCode {
+    private static final int MADV_POPULATE_WRITE = 23;
+
     private static final Logger LOGGER = LoggerFactory.getLogger(ResidentCode.class);
 
     private ResidentCode() {}
 
-    static void keep(List<CodeMapping> mappings) {
+    static void keep(CLibrary libc, List<CodeMapping> mappings) {
         long refusedBytes = 0;
         for (CodeMapping code : mappings) {
-            if (!lock(code) && !copy(code)) {
+            if (!lock(libc, code) && !copy(libc, code)) {
                 refusedBytes += code.sizeBytes();
             }
         }
@@ -32,15 +35,15 @@ final class ResidentCode {
         }
     }
 
-    private static boolean lock(CodeMapping code) {
-        return Libc.mlock(code.address(), code.sizeBytes()) == 0;
+    private static boolean lock(CLibrary libc, CodeMapping code) {
+        return libc.mlock(code.address(), code.sizeBytes()) == 0;
     }
 
     /**
      * Needs no privilege, but a mapping that may be written, as an archive's is: its pages become
      * the process' own, and leave only for swap. No byte changes. Since Linux 5.14.
      */
-    private static boolean copy(CodeMapping code) {
-        return Libc.madvise(code.address(), code.sizeBytes(), Libc.MADV_POPULATE_WRITE) == 0;
+    private static boolean copy(CLibrary libc, CodeMapping code) {
+        return libc.madvise(code.address(), code.sizeBytes(), MADV_POPULATE_WRITE) == 0;
     }
 }

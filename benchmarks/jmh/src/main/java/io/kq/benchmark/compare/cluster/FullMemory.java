@@ -5,10 +5,9 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import com.sun.jna.Function;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
+import io.kq.log.io.CLibrary;
 import java.io.IOException;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -70,15 +69,15 @@ public final class FullMemory {
     /** Mapped: a kernel that drops idle pages (DAMON) would drop those that were only read. */
     private static List<ByteBuffer> holes(Path path) throws IOException {
         long sizeBytes = 2 * totalBytes();
-        Function madvise = Function.getFunction("c", "madvise");
+        CLibrary libc = CLibrary.link();
         List<ByteBuffer> pieces = new ArrayList<>();
         try (FileChannel file = FileChannel.open(path, CREATE_NEW, READ, WRITE, DELETE_ON_CLOSE)) {
             file.write(ByteBuffer.allocate(1), sizeBytes);
             for (long at = 0; at + PIECE_BYTES <= sizeBytes; at += PIECE_BYTES) {
                 ByteBuffer piece = file.map(FileChannel.MapMode.READ_ONLY, at, PIECE_BYTES);
-                var address = Native.getDirectBufferPointer(piece);
+                long address = MemorySegment.ofBuffer(piece).address();
                 for (int advice : List.of(MADV_SEQUENTIAL, MADV_HUGEPAGE)) {
-                    madvise.invokeVoid(new Object[] {address, new NativeLong(PIECE_BYTES), advice});
+                    libc.madvise(address, PIECE_BYTES, advice);
                 }
                 pieces.add(piece);
             }
