@@ -115,13 +115,12 @@ record Invocation(CommandTable.Entry entry, List<String> arguments) {
     private static CommandFailure unknown(String typed, String name) {
         return ToolNames.refusal(name)
                 .or(() -> ToolNames.refusal(typed))
-                .orElseGet(
-                        () -> {
-                            Set<String> known = new TreeSet<>();
-                            CommandTable.entries().forEach(e -> known.add(e.name()));
-                            return CommandFailure.usage("unknown command '" + name + "'")
-                                    .didYouMean(DidYouMean.among(known, name))
-                                    .next("kq --help");
-                        });
+                .orElseGet(() -> {
+                    Set<String> known = new TreeSet<>();
+                    CommandTable.entries().forEach(e -> known.add(e.name()));
+                    return CommandFailure.usage("unknown command '" + name + "'")
+                            .didYouMean(DidYouMean.among(known, name))
+                            .next("kq --help");
+                });
     }
 }

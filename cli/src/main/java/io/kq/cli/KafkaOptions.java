@@ -3,7 +3,6 @@ package io.kq.cli;
 import io.kq.cli.failure.CommandFailure;
 import io.kq.cli.shell.Dialect;
 import io.kq.protocol.ErrorCode;
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -308,10 +307,11 @@ final class KafkaOptions {
         String name = token.split("=", 2)[0];
         String attached = token.substring(name.length());
         return switch (lookUp(rules, name)) {
-            case Refused refused -> throw CommandFailure.of(
-                            ErrorCode.UNSUPPORTED,
-                            "kq's " + tool + " does not support " + name + ".")
-                    .next(refused.advice());
+            case Refused refused ->
+                    throw CommandFailure.of(
+                                    ErrorCode.UNSUPPORTED,
+                                    "kq's " + tool + " does not support " + name + ".")
+                            .next(refused.advice());
             case Dropped dropped -> {
                 if (dropped.hasValue() && attached.isEmpty() && rest.hasNext()) {
                     rest.next();

@@ -102,12 +102,9 @@ final class OtherToolOptions {
         // kcat's users attach values, as in -Xacks=1.
         String name = option.matches("-[A-Z].+") ? option.substring(0, 2) : option;
         return Optional.ofNullable(ADVICE_BY_COMMAND.getOrDefault(command, Map.of()).get(name))
-                .or(
-                        () ->
-                                Optional.ofNullable(
-                                        handlesRecords(command)
-                                                ? ADVICE_FOR_BOTH.get(name)
-                                                : null));
+                .or(() ->
+                        Optional.ofNullable(
+                                handlesRecords(command) ? ADVICE_FOR_BOTH.get(name) : null));
     }
 
     private static boolean handlesRecords(String command) {

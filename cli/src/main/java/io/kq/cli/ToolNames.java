@@ -227,11 +227,10 @@ final class ToolNames {
                             .next(COUNTERPARTS.getOrDefault(plain, USE_KAFKAS)));
         }
         return Optional.ofNullable(LATER.get(plain))
-                .map(
-                        name ->
-                                CommandFailure.of(
-                                                ErrorCode.UNSUPPORTED,
-                                                name + " is not supported in this version.")
-                                        .next("kq --help (lists the supported commands)"));
+                .map(name ->
+                        CommandFailure.of(
+                                        ErrorCode.UNSUPPORTED,
+                                        name + " is not supported in this version.")
+                                .next("kq --help (lists the supported commands)"));
     }
 }

@@ -280,10 +280,9 @@ KafkaClient { // for tools
         try (Stream<Path> files = Files.list(Path.of("../deploy/src/main/dist/bin"))) {
             assertThat(files.map(Path::toString).filter(name -> name.endsWith(".sh")))
                     .isNotEmpty()
-                    .allSatisfy(
-                            name ->
-                                    assertThat(run(name + " --help").err())
-                                            .doesNotContain("unknown command"));
+                    .allSatisfy(name ->
+                            assertThat(run(name + " --help").err())
+                                    .doesNotContain("unknown command"));
         }
     }
 }

@@ -395,11 +395,10 @@ class KqCommandTest {
     @Test
     void helpHasOneSummaryForEachCommand() {
         assertThat(CommandTable.entries())
-                .allSatisfy(
-                        entry -> {
-                            assertThat(entry.summary().length()).isLessThanOrEqualTo(56);
-                            assertThat(entry.name().length()).isLessThanOrEqualTo(21);
-                        });
+                .allSatisfy(entry -> {
+                    assertThat(entry.summary().length()).isLessThanOrEqualTo(56);
+                    assertThat(entry.name().length()).isLessThanOrEqualTo(21);
+                });
     }
 
     @Test

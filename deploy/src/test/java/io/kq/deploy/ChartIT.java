@@ -181,22 +181,20 @@ class ChartIT {
 
         assertThat(parse(yaml, kind("StatefulSet")).all(V1StatefulSet.class))
                 .hasSize(2)
-                .allSatisfy(
-                        set -> {
-                            V1PodSpec pod = set.getSpec().getTemplate().getSpec();
-                            V1Container restore = pod.getInitContainers().get(0);
-                            assertThat(restore.getCommand())
-                                    .endsWith(
-                                            "--once-from",
-                                            "lost",
-                                            "--at",
-                                            "2026-12-30T21:00:00Z",
-                                            "--no-expiry");
-                            assertThat(restore.getEnv())
-                                    .isEqualTo(pod.getContainers().get(0).getEnv());
-                            assertThat(restore.getVolumeMounts())
-                                    .isEqualTo(pod.getContainers().get(0).getVolumeMounts());
-                        });
+                .allSatisfy(set -> {
+                    V1PodSpec pod = set.getSpec().getTemplate().getSpec();
+                    V1Container restore = pod.getInitContainers().get(0);
+                    assertThat(restore.getCommand())
+                            .endsWith(
+                                    "--once-from",
+                                    "lost",
+                                    "--at",
+                                    "2026-12-30T21:00:00Z",
+                                    "--no-expiry");
+                    assertThat(restore.getEnv()).isEqualTo(pod.getContainers().get(0).getEnv());
+                    assertThat(restore.getVolumeMounts())
+                            .isEqualTo(pod.getContainers().get(0).getVolumeMounts());
+                });
         assertThat(yaml).contains("kq cluster add-voter");
     }
 
@@ -300,11 +298,10 @@ class ChartIT {
         // Selectors have the release's name, variables are compared as settings, and the rest are
         // Kubernetes' defaults or additions of the chart.
         fields.keySet()
-                .removeIf(
-                        path ->
-                                path.matches(
-                                        ".*/(app.kubernetes.io/instance|env(From)?/.*|labelSelector/.*"
-                                            + "|imagePullPolicy|ports/operator/.*)"));
+                .removeIf(path ->
+                        path.matches(
+                                ".*/(app.kubernetes.io/instance|env(From)?/.*|labelSelector/.*"
+                                        + "|imagePullPolicy|ports/operator/.*)"));
         fields.values().removeAll(Set.of("ClusterIP", "HTTP"));
         return fields;
     }
@@ -339,12 +336,11 @@ class ChartIT {
     /** The ports that the NetworkPolicy opens to addresses outside of Kubernetes. */
     private static List<Integer> publicPorts(Manifests set) {
         return set.one(V1NetworkPolicy.class).getSpec().getIngress().stream()
-                .filter(
-                        rule ->
-                                rule.getFrom() == null
-                                        || rule.getFrom().isEmpty()
-                                        || rule.getFrom().stream()
-                                                .anyMatch(peer -> peer.getIpBlock() != null))
+                .filter(rule ->
+                        rule.getFrom() == null
+                                || rule.getFrom().isEmpty()
+                                || rule.getFrom().stream()
+                                        .anyMatch(peer -> peer.getIpBlock() != null))
                 .flatMap(rule -> rule.getPorts().stream())
                 .map(port -> port.getPort().getIntValue())
                 .toList();
@@ -466,11 +462,9 @@ class ChartIT {
                 .contains("\"failureThreshold\":750", "\"periodSeconds\":2");
         assertThat(objects(yaml, kind("Job").or(kind("Pod"))))
                 .isNotEmpty()
-                .allSatisfy(
-                        job ->
-                                assertThat(job.toString())
-                                        .contains(
-                                                "{\"name\":\"KQ_REQUEST_TIMEOUT\",\"value\":\"90s\"}"));
+                .allSatisfy(job ->
+                        assertThat(job.toString())
+                                .contains("{\"name\":\"KQ_REQUEST_TIMEOUT\",\"value\":\"90s\"}"));
     }
 
     @ParameterizedTest

@@ -184,10 +184,8 @@ final class ManifestRules {
             return field.equals("metadata.name") ? pod : "";
         }
         return VARIABLE.matcher(variable.getValue())
-                .replaceAll(
-                        name ->
-                                Matcher.quoteReplacement(
-                                        before.getOrDefault(name.group(1), name.group())));
+                .replaceAll(name ->
+                        Matcher.quoteReplacement(before.getOrDefault(name.group(1), name.group())));
     }
 
     private Map<String, String> configMap(String name) {
@@ -314,13 +312,12 @@ final class ManifestRules {
                         node.settings().find(SchemaKeys.LISTENER).orElseThrow(),
                         "admin",
                         node.settings().get(NodeKeys.ADMIN_LISTENER));
-        listeners.forEach(
-                (name, listener) ->
-                        require(
-                                listener.isWildcard()
-                                        && Integer.valueOf(listener.port()).equals(ports.get(name)),
-                                "port %s is %s, but the node listens on %s"
-                                        .formatted(name, ports.get(name), listener)));
+        listeners.forEach((name, listener) ->
+                require(
+                        listener.isWildcard()
+                                && Integer.valueOf(listener.port()).equals(ports.get(name)),
+                        "port %s is %s, but the node listens on %s"
+                                .formatted(name, ports.get(name), listener)));
     }
 
     /** A Kafka client connects to each broker, at the address that the broker advertises. */

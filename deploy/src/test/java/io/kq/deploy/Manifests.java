@@ -93,15 +93,12 @@ record Manifests(List<KubernetesObject> objects) {
         List<String> names =
                 all(V1StatefulSet.class).stream().map(set -> set.getMetadata().getName()).toList();
         return names.stream()
-                .map(
-                        name ->
-                                objects.stream()
-                                        .filter(
-                                                object ->
-                                                        object instanceof V1ConfigMap
-                                                                || name.equals(
-                                                                        owner(object, names)))
-                                        .toList())
+                .map(name ->
+                        objects.stream()
+                                .filter(object ->
+                                        object instanceof V1ConfigMap
+                                                || name.equals(owner(object, names)))
+                                .toList())
                 .map(Manifests::new)
                 .toList();
     }

@@ -77,9 +77,8 @@ class ManualIT {
 
         assertThat(pageByTarget)
                 .containsKey(home.resolve("protocol/src/main/proto/kq/v1"))
-                .allSatisfy(
-                        (target, page) ->
-                                assertThat(target).as("in %s", page).startsWithRaw(home).exists());
+                .allSatisfy((target, page) ->
+                        assertThat(target).as("in %s", page).startsWithRaw(home).exists());
     }
 
     @Test
@@ -100,9 +99,8 @@ class ManualIT {
                         "docs/deploy/security.md",
                         "docs/operate/restore.md",
                         "docs/operate/monitoring.md")
-                .allSatisfy(
-                        (reference, source) ->
-                                assertThat(home.resolve(reference)).as("in %s", source).exists());
+                .allSatisfy((reference, source) ->
+                        assertThat(home.resolve(reference)).as("in %s", source).exists());
     }
 
     /** A class file has its string constants as plain bytes. */

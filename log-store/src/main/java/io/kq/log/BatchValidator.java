@@ -77,14 +77,13 @@ public final class BatchValidator {
                         ? SMALL_BYTES
                         : Math.min(SMALL_BYTES, EXPANSION_MAX * batch.sizeBytes());
         return validateWithin(batch, (int) freeBytes, nowMillis)
-                .orElseGet(
-                        () ->
-                                BatchLook.paced(
-                                        batch,
-                                        changesCodec(header),
-                                        limiter,
-                                        nowMillis,
-                                        records -> validate(batch, records, nowMillis)));
+                .orElseGet(() ->
+                        BatchLook.paced(
+                                batch,
+                                changesCodec(header),
+                                limiter,
+                                nowMillis,
+                                records -> validate(batch, records, nowMillis)));
     }
 
     /** Validates the batch if that is quick enough for an event loop; otherwise returns empty. */

@@ -377,15 +377,14 @@ final class DirectoryLogStore implements LogStore {
 
     private void freeLater(Path directory, int indexId) {
         services.housekeeping()
-                .later(
-                        () -> {
-                            if (!damaged.contains(directory) && !strays.contains(directory)) {
-                                DeletedDirectories.free(directory);
-                            }
-                            if (indexId >= 0) {
-                                services.indexStore().forget(indexId);
-                            }
-                        });
+                .later(() -> {
+                    if (!damaged.contains(directory) && !strays.contains(directory)) {
+                        DeletedDirectories.free(directory);
+                    }
+                    if (indexId >= 0) {
+                        services.indexStore().forget(indexId);
+                    }
+                });
     }
 
     @Override

@@ -120,17 +120,16 @@ final class LogCompactor {
             return;
         }
         try {
-            syncer.exclusively(
-                    () -> {
-                        // Retention may have rolled it meanwhile.
-                        Optional<LogWriter.Roll> roll =
-                                isActiveTooOld(policy, nowMillis)
-                                        ? writer.rollAt(end, nowMillis)
-                                        : Optional.empty();
-                        if (roll.isPresent()) {
-                            syncer.syncAndSnapshot(roll.get());
-                        }
-                    });
+            syncer.exclusively(() -> {
+                // Retention may have rolled it meanwhile.
+                Optional<LogWriter.Roll> roll =
+                        isActiveTooOld(policy, nowMillis)
+                                ? writer.rollAt(end, nowMillis)
+                                : Optional.empty();
+                if (roll.isPresent()) {
+                    syncer.syncAndSnapshot(roll.get());
+                }
+            });
         } catch (IOException e) {
             throw services.disk().failed(StorageFaultException.of("write to", directory, e));
         }
@@ -156,12 +155,11 @@ final class LogCompactor {
         }
         tombstones = pass.tombstones().orElse(tombstones);
         if (report.toOffset() > report.fromOffset()) {
-            syncer.exclusively(
-                    () -> {
-                        if (contents.truncationCounter() == truncationsAtStart) {
-                            contents.compactedTo(report.toOffset());
-                        }
-                    });
+            syncer.exclusively(() -> {
+                if (contents.truncationCounter() == truncationsAtStart) {
+                    contents.compactedTo(report.toOffset());
+                }
+            });
         }
         LOG.info(
                 "Compacted directory={} fromOffset={} toOffset={} segmentsBefore={}"
@@ -330,11 +328,8 @@ final class LogCompactor {
         public boolean replace(Replacement replacement, List<Segment> replaced, Segment compacted) {
             boolean[] done = {false};
             try {
-                syncer.exclusively(
-                        () ->
-                                done[0] =
-                                        isCurrent()
-                                                && swapSegments(replacement, replaced, compacted));
+                syncer.exclusively(() ->
+                        done[0] = isCurrent() && swapSegments(replacement, replaced, compacted));
                 if (done[0]) {
                     writer.indexReplaced(
                             new ReplacedRange(compacted.baseOffset(), replacement.endOffset()));

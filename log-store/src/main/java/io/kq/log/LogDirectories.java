@@ -93,23 +93,21 @@ final class LogDirectories implements LogStore {
     }
 
     private void logProblems() {
-        offline.forEach(
-                (directory, reason) ->
-                        LOG.error(
-                                "Data directory is offline, its partitions are not served"
-                                        + " directory={} reason={}",
-                                directory,
-                                reason));
+        offline.forEach((directory, reason) ->
+                LOG.error(
+                        "Data directory is offline, its partitions are not served"
+                                + " directory={} reason={}",
+                        directory,
+                        reason));
         Map<TopicIdPartition, Long> copies =
                 stores.values().stream()
                         .flatMap(store -> store.partitions().stream())
                         .collect(Collectors.groupingBy(p -> p, Collectors.counting()));
-        copies.forEach(
-                (partition, count) -> {
-                    if (count > 1) {
-                        LOG.error("Cannot serve partition reason={}", duplicateMessage(partition));
-                    }
-                });
+        copies.forEach((partition, count) -> {
+            if (count > 1) {
+                LOG.error("Cannot serve partition reason={}", duplicateMessage(partition));
+            }
+        });
     }
 
     @Override
@@ -203,9 +201,8 @@ final class LogDirectories implements LogStore {
 
     private long pendingCount(DirectoryLogStore store) {
         return placed.entrySet().stream()
-                .filter(
-                        place ->
-                                place.getValue().equals(store.root()) && !store.has(place.getKey()))
+                .filter(place ->
+                        place.getValue().equals(store.root()) && !store.has(place.getKey()))
                 .count();
     }
 

@@ -30,9 +30,8 @@ record LogLookups(
 
     Optional<TimestampAndOffset> byTimestamp(long timestampMillis, long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
-        return reads.runGuarded(
-                damageHandler ->
-                        TimedRecords.find(reader, contents, index, timestampMillis, bound));
+        return reads.runGuarded(damageHandler ->
+                TimedRecords.find(reader, contents, index, timestampMillis, bound));
     }
 
     /**
@@ -43,15 +42,14 @@ record LogLookups(
      */
     Optional<TimestampAndOffset> maxTimestamp(long upperBound) {
         long bound = Math.min(upperBound, contents.tail().endOffset());
-        return reads.runGuarded(
-                damageHandler -> {
-                    long start = contents.logStartOffset();
-                    long floor =
-                            newestFrom(Math.max(start, bound - 1), 0, bound)
-                                    .map(TimestampAndOffset::timestampMillis)
-                                    .orElse(0L);
-                    return newestFrom(start, floor, bound);
-                });
+        return reads.runGuarded(damageHandler -> {
+            long start = contents.logStartOffset();
+            long floor =
+                    newestFrom(Math.max(start, bound - 1), 0, bound)
+                            .map(TimestampAndOffset::timestampMillis)
+                            .orElse(0L);
+            return newestFrom(start, floor, bound);
+        });
     }
 
     /**
@@ -120,23 +118,22 @@ record LogLookups(
     }
 
     long bytesFrom(long offset) {
-        return reads.runGuarded(
-                damageHandler -> {
-                    long endOffset = contents.tail().endOffset();
-                    SegmentList segments = contents.segments();
-                    if (offset >= endOffset) {
-                        return 0L;
-                    }
-                    long bytes = segments.bytesBetween(offset, Long.MAX_VALUE);
-                    int at = segments.floorIndex(offset);
-                    return at < 0
-                            ? bytes
-                            : bytes
-                                    - position(
-                                            offset,
-                                            segments.all().get(at),
-                                            segments.endOffset(at, endOffset));
-                });
+        return reads.runGuarded(damageHandler -> {
+            long endOffset = contents.tail().endOffset();
+            SegmentList segments = contents.segments();
+            if (offset >= endOffset) {
+                return 0L;
+            }
+            long bytes = segments.bytesBetween(offset, Long.MAX_VALUE);
+            int at = segments.floorIndex(offset);
+            return at < 0
+                    ? bytes
+                    : bytes
+                            - position(
+                                    offset,
+                                    segments.all().get(at),
+                                    segments.endOffset(at, endOffset));
+        });
     }
 
     /**
@@ -196,13 +193,9 @@ record LogLookups(
         return reads.runGuarded(
                         damageHandler -> Optional.ofNullable(reader.locateBatch(offset, index)))
                 .filter(found -> offset >= contents.logStartOffset())
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.INVALID_ARGUMENT,
-                                        "no batch of "
-                                                + partition
-                                                + " starts at offset "
-                                                + offset));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.INVALID_ARGUMENT,
+                                "no batch of " + partition + " starts at offset " + offset));
     }
 }

@@ -143,11 +143,10 @@ final class LogProducers {
 
     /** Returns the producer state at the log end offset, or empty if there is none to save. */
     Optional<ProducerSnapshot> snapshot() {
-        return find(
-                known ->
-                        known.isBlank()
-                                ? Optional.empty()
-                                : Optional.of(known.snapshot(contents.tail().endOffset())));
+        return find(known ->
+                known.isBlank()
+                        ? Optional.empty()
+                        : Optional.of(known.snapshot(contents.tail().endOffset())));
     }
 
     /**

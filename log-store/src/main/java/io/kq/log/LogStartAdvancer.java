@@ -73,12 +73,9 @@ final class LogStartAdvancer {
         ProducerTable table =
                 ProducerTable.from(producers.orElse(ProducerSnapshot.unknownAt(startOffset)));
         try {
-            syncer.exclusively(
-                    () ->
-                            writer.beginAt(
-                                    startOffset,
-                                    table,
-                                    () -> checkpointNewStart(startOffset, producers)));
+            syncer.exclusively(() ->
+                    writer.beginAt(
+                            startOffset, table, () -> checkpointNewStart(startOffset, producers)));
         } catch (IOException e) {
             throw services.disk().failed(StorageFaultException.of("begin", directory, e));
         }
@@ -102,18 +99,17 @@ final class LogStartAdvancer {
 
     /** Implements {@link PartitionLog#deleteRecords}. */
     long deleteRecords(long beforeOffset) {
-        exclusively(
-                () -> {
-                    long start = contents.logStartOffset();
-                    long end = contents.tail().endOffset();
-                    if (beforeOffset > end) {
-                        throw LogReader.outOfRange(beforeOffset, start, end);
-                    }
-                    if (beforeOffset > start) {
-                        advanceLogStart(beforeOffset);
-                        freeActiveSegment();
-                    }
-                });
+        exclusively(() -> {
+            long start = contents.logStartOffset();
+            long end = contents.tail().endOffset();
+            if (beforeOffset > end) {
+                throw LogReader.outOfRange(beforeOffset, start, end);
+            }
+            if (beforeOffset > start) {
+                advanceLogStart(beforeOffset);
+                freeActiveSegment();
+            }
+        });
         return contents.logStartOffset();
     }
 

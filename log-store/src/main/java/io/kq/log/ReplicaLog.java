@@ -267,15 +267,14 @@ final class ReplicaLog implements PartitionLog {
     @Override
     public LogSlice read(long fromOffset, long upperBound, int maxBytes) {
         LogSlice slice =
-                reads.runGuarded(
-                        damageHandler ->
-                                reader.read(
-                                        fromOffset,
-                                        upperBound,
-                                        maxBytes,
-                                        index,
-                                        isHot(fromOffset),
-                                        damageHandler));
+                reads.runGuarded(damageHandler ->
+                        reader.read(
+                                fromOffset,
+                                upperBound,
+                                maxBytes,
+                                index,
+                                isHot(fromOffset),
+                                damageHandler));
         if (slice.sizeBytes() > 0) {
             try {
                 Invariant.checkOrder(
@@ -458,11 +457,10 @@ final class ReplicaLog implements PartitionLog {
             return;
         }
         try {
-            reads.runGuarded(
-                    damageHandler -> {
-                        index.drain();
-                        return true;
-                    });
+            reads.runGuarded(damageHandler -> {
+                index.drain();
+                return true;
+            });
         } catch (RejectedException e) {
             LOG.warn("Index is behind its log partition={}", partition(), e);
         }

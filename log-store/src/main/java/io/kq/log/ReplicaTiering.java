@@ -70,23 +70,20 @@ final class ReplicaTiering implements LogTiering {
     @Override
     public Optional<ProducerSnapshot> producersAt(long offset) {
         Optional<ProducerSnapshot> atEnd =
-                producers.find(
-                        table ->
-                                contents.tail().endOffset() == offset
-                                        ? Optional.of(table.snapshot(offset))
-                                        : Optional.empty());
+                producers.find(table ->
+                        contents.tail().endOffset() == offset
+                                ? Optional.of(table.snapshot(offset))
+                                : Optional.empty());
         Optional<ProducerTable> table =
                 atEnd.isPresent()
                         ? atEnd.map(ProducerTable::from)
                         : reads.runGuarded(damageHandler -> replay(offset));
-        return table.map(
-                found -> {
-                    found.onSegmentStart(offset);
-                    found.expire(
-                            services.clock().epochMillis(), services.config().producerExpiry());
-                    found.forgetAllBut(PRODUCERS_MAX);
-                    return found.snapshot(offset);
-                });
+        return table.map(found -> {
+            found.onSegmentStart(offset);
+            found.expire(services.clock().epochMillis(), services.config().producerExpiry());
+            found.forgetAllBut(PRODUCERS_MAX);
+            return found.snapshot(offset);
+        });
     }
 
     private Optional<ProducerTable> replay(long offset) throws IOException {
@@ -104,10 +101,8 @@ final class ReplicaTiering implements LogTiering {
         }
         Segment first = segments.all().get(index);
         ReplayPoint at =
-                known.orElseGet(
-                        () ->
-                                new ReplayPoint(
-                                        first, truncationsAtStart, 0, blankAt(first.baseOffset())));
+                known.orElseGet(() ->
+                        new ReplayPoint(first, truncationsAtStart, 0, blankAt(first.baseOffset())));
         at = advance(at, offset);
         for (Segment next : segments.all().subList(index + 1, target + 1)) {
             at = advance(new ReplayPoint(next, truncationsAtStart, 0, at.producers()), offset);

@@ -88,14 +88,13 @@ record ReplicaTransactions(
             return log.read(fromOffset, upperBound, maxBytes);
         }
         // GuardedReads turns I/O failures into errors for the client.
-        return reads.runGuarded(
-                damageHandler -> {
-                    LogSlice slice = null;
-                    while (slice == null) {
-                        slice = tryRead(fromOffset, upperBound, maxBytes);
-                    }
-                    return slice;
-                });
+        return reads.runGuarded(damageHandler -> {
+            LogSlice slice = null;
+            while (slice == null) {
+                slice = tryRead(fromOffset, upperBound, maxBytes);
+            }
+            return slice;
+        });
     }
 
     /**

@@ -58,14 +58,13 @@ final class SegmentChoice {
                             () -> newestTimestamp(segments, at)));
         }
         long start = contents.logStartOffset();
-        return reads.runGuarded(
-                damageHandler -> {
-                    try {
-                        return policy.countToDelete(facts, start, upperBound, nowMillis);
-                    } catch (UncheckedIOException e) {
-                        throw e.getCause();
-                    }
-                });
+        return reads.runGuarded(damageHandler -> {
+            try {
+                return policy.countToDelete(facts, start, upperBound, nowMillis);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        });
     }
 
     /**
@@ -84,9 +83,8 @@ final class SegmentChoice {
                             segments.endOffset(i, logEndOffset),
                             segments.all().get(i).sizeBytes(),
                             () ->
-                                    reads.runGuarded(
-                                            damageHandler ->
-                                                    readTimestamp(segments, at, byArrival))));
+                                    reads.runGuarded(damageHandler ->
+                                            readTimestamp(segments, at, byArrival))));
         }
         return facts;
     }
@@ -130,14 +128,13 @@ final class SegmentChoice {
                                     segment.baseOffset(), segment.generation() > 0)));
         }
         long compactedTo = contents.compactedTo();
-        return reads.runGuarded(
-                damageHandler -> {
-                    try {
-                        return policy.dirtyRange(sealed, compactedTo, upperBound, nowMillis);
-                    } catch (UncheckedIOException e) {
-                        throw e.getCause();
-                    }
-                });
+        return reads.runGuarded(damageHandler -> {
+            try {
+                return policy.dirtyRange(sealed, compactedTo, upperBound, nowMillis);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        });
     }
 
     /**

@@ -51,10 +51,9 @@ class AppendChecksTest {
             BatchBytes lacking =
                     BatchBytes.of(KeyedBatches.builder(NOW, "k=" + text, "=" + text).build(codec));
             AppendChecks.fromClient(lacking, LogConfig.defaults(), new DecompressionLimiter(), NOW);
-            assertThatThrownBy(
-                            () ->
-                                    AppendChecks.fromClient(
-                                            lacking, compacted, new DecompressionLimiter(), NOW))
+            assertThatThrownBy(() ->
+                            AppendChecks.fromClient(
+                                    lacking, compacted, new DecompressionLimiter(), NOW))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
                             e -> {
@@ -77,13 +76,12 @@ class AppendChecksTest {
             }
             byte[] damaged = whole.clone();
             damaged[i] ^= 0x20;
-            assertThatThrownBy(
-                            () ->
-                                    AppendChecks.fromClient(
-                                            BatchBytes.of(ByteBuffer.wrap(damaged)),
-                                            LogConfig.defaults(),
-                                            new DecompressionLimiter(),
-                                            NOW))
+            assertThatThrownBy(() ->
+                            AppendChecks.fromClient(
+                                    BatchBytes.of(ByteBuffer.wrap(damaged)),
+                                    LogConfig.defaults(),
+                                    new DecompressionLimiter(),
+                                    NOW))
                     .as("byte " + i)
                     .isInstanceOf(RejectedException.class);
         }
@@ -154,13 +152,12 @@ class AppendChecksTest {
 
     @Test
     void rejectsOversizedBatchAndReportsTheLimit() {
-        assertThatThrownBy(
-                        () ->
-                                AppendChecks.fromClient(
-                                        Batches.of("x".repeat(100_000)),
-                                        TestStore.SMALL_SEGMENTS,
-                                        new DecompressionLimiter(),
-                                        NOW))
+        assertThatThrownBy(() ->
+                        AppendChecks.fromClient(
+                                Batches.of("x".repeat(100_000)),
+                                TestStore.SMALL_SEGMENTS,
+                                new DecompressionLimiter(),
+                                NOW))
                 .isInstanceOfSatisfying(
                         RejectedException.class,
                         e -> {
@@ -180,13 +177,12 @@ class AppendChecksTest {
         CRC32C crc = new CRC32C();
         crc.update(batch.duplicate().position(RecordBatchHeader.ATTRIBUTES_POSITION));
         batch.putInt(RecordBatchHeader.CRC_POSITION, (int) crc.getValue());
-        assertThatThrownBy(
-                        () ->
-                                AppendChecks.fromClient(
-                                        BatchBytes.of(batch),
-                                        LogConfig.defaults(),
-                                        new DecompressionLimiter(),
-                                        NOW))
+        assertThatThrownBy(() ->
+                        AppendChecks.fromClient(
+                                BatchBytes.of(batch),
+                                LogConfig.defaults(),
+                                new DecompressionLimiter(),
+                                NOW))
                 .isInstanceOfSatisfying(
                         RejectedException.class, e -> assertThat(e.code()).isEqualTo(code));
     }

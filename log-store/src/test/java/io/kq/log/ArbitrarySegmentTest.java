@@ -57,30 +57,28 @@ class ArbitrarySegmentTest {
     @Test
     void arbitraryBytesRecoverToAPrefixWithoutCheckpoint() throws IOException {
         Files.delete(whole.resolve("checkpoint"));
-        forEachSeed(
-                (random, directory) -> {
-                    try (TestStore test = new TestStore(directory)) {
-                        PartitionLog log = test.open();
-                        readsABeginning(log);
-                        int epoch = Math.max(9, log.lastLeaderEpoch());
-                        assertThat(log.append(Batches.of("next"), epoch, NOW).baseOffset())
-                                .isEqualTo(log.logEndOffset() - 1);
-                    }
-                });
+        forEachSeed((random, directory) -> {
+            try (TestStore test = new TestStore(directory)) {
+                PartitionLog log = test.open();
+                readsABeginning(log);
+                int epoch = Math.max(9, log.lastLeaderEpoch());
+                assertThat(log.append(Batches.of("next"), epoch, NOW).baseOffset())
+                        .isEqualTo(log.logEndOffset() - 1);
+            }
+        });
     }
 
     @Test
     void arbitraryBytesRecoverToAPrefixOrQuarantineWithCheckpoint() throws IOException {
-        forEachSeed(
-                (random, directory) -> {
-                    try (TestStore test = new TestStore(directory)) {
-                        PartitionLog log = test.open();
-                        readsABeginning(log);
-                    } catch (RejectedException refused) {
-                        requireStorageFault(refused);
-                        staysInQuarantine(directory);
-                    }
-                });
+        forEachSeed((random, directory) -> {
+            try (TestStore test = new TestStore(directory)) {
+                PartitionLog log = test.open();
+                readsABeginning(log);
+            } catch (RejectedException refused) {
+                requireStorageFault(refused);
+                staysInQuarantine(directory);
+            }
+        });
     }
 
     /** Cold reads look at every byte before it goes out; other reads at every header. */

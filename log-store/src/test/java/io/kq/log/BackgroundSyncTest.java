@@ -166,11 +166,10 @@ class BackgroundSyncTest {
         logs.forEach(WatchedLog::append);
         // The flusher has its own thread, so it also runs during the background thread's syncs.
         files.simulatedSync =
-                Optional.of(
-                        () -> {
-                            step();
-                            test.flusher.runDue();
-                        });
+                Optional.of(() -> {
+                    step();
+                    test.flusher.runDue();
+                });
 
         write(1, Duration.ofSeconds(60));
 

@@ -297,10 +297,9 @@ class BatchValidatorTest {
                 .matches(BatchViolation.TIMESTAMP::caused)
                 .hasMessageContaining("message.timestamp.before.max.ms");
         assertThat(rejection.metadata()).containsEntry(BatchViolation.RECORD_INDEXES, "1,3");
-        assertThatThrownBy(
-                        () ->
-                                new BatchValidator(bounded, new DecompressionLimiter())
-                                        .validateIfNeeded(sent, NOW))
+        assertThatThrownBy(() ->
+                        new BatchValidator(bounded, new DecompressionLimiter())
+                                .validateIfNeeded(sent, NOW))
                 .hasMessage(rejection.getMessage());
     }
 
@@ -389,11 +388,10 @@ class BatchValidatorTest {
         BatchBytes small = SentBatches.of(CompressionCodec.ZSTD, noise(140 << 10));
         BatchBytes large = SentBatches.of(CompressionCodec.ZSTD, noise(300 << 10));
 
-        withoutFreeMemory(
-                () -> {
-                    assertThat(SentBatches.read(stored(DEFAULTS, small))).hasSize(1);
-                    assertThat(rejection(DEFAULTS, large).code()).isEqualTo(ErrorCode.OVERLOADED);
-                });
+        withoutFreeMemory(() -> {
+            assertThat(SentBatches.read(stored(DEFAULTS, small))).hasSize(1);
+            assertThat(rejection(DEFAULTS, large).code()).isEqualTo(ErrorCode.OVERLOADED);
+        });
     }
 
     /** A record that compresses to at least this size, and has six times as much before. */

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kq.log.io.DirectIo;
 import io.kq.log.disk.DiskTuning;
+import io.kq.log.io.DirectIo;
 import io.kq.log.io.LogFiles;
 import io.kq.log.io.OpenFiles;
 import io.kq.log.layout.SegmentName;

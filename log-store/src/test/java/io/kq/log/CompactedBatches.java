@@ -103,19 +103,16 @@ final class CompactedBatches {
         Map<Long, String> keys = new HashMap<>();
         for (Batch batch : sent) {
             texts(batch.stored())
-                    .forEach(
-                            (offset, text) -> {
-                                String key = text.substring(0, text.indexOf('='));
-                                keys.put(offset, key);
-                                last.merge(key, offset, Math::max);
-                            });
+                    .forEach((offset, text) -> {
+                        String key = text.substring(0, text.indexOf('='));
+                        keys.put(offset, key);
+                        last.merge(key, offset, Math::max);
+                    });
         }
         return missing.stream()
-                .allMatch(
-                        offset ->
-                                goneBefore.contains(offset)
-                                        || last.getOrDefault(keys.getOrDefault(offset, ""), -1L)
-                                                > offset);
+                .allMatch(offset ->
+                        goneBefore.contains(offset)
+                                || last.getOrDefault(keys.getOrDefault(offset, ""), -1L) > offset);
     }
 
     private static Map<Long, String> texts(ByteBuffer batch) {

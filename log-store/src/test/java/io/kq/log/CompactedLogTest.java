@@ -229,19 +229,13 @@ class CompactedLogTest {
             log.appendAsFollower(List.of(BatchBytes.of(BatchFilter.placeholder(0, 9, 3))), NOW);
             assertThat(log.logEndOffset()).isEqualTo(10);
             assertThat(KeyedBatches.records(log)).containsOnlyKeys(0L, 1L);
-            assertThatThrownBy(
-                            () ->
-                                    log.appendAsFollower(
-                                            List.of(Batches.stamped(11, 3, KeyedBatches.of("b=1"))),
-                                            NOW))
+            assertThatThrownBy(() ->
+                            log.appendAsFollower(
+                                    List.of(Batches.stamped(11, 3, KeyedBatches.of("b=1"))), NOW))
                     .isInstanceOf(RejectedException.class);
-            assertThatThrownBy(
-                            () ->
-                                    log.appendAsFollower(
-                                            List.of(
-                                                    BatchBytes.of(
-                                                            BatchFilter.placeholder(0, 9, 3))),
-                                            NOW))
+            assertThatThrownBy(() ->
+                            log.appendAsFollower(
+                                    List.of(BatchBytes.of(BatchFilter.placeholder(0, 9, 3))), NOW))
                     .isInstanceOf(RejectedException.class);
             log.appendAsFollower(List.of(Batches.stamped(10, 3, KeyedBatches.of("b=1"))), NOW);
             assertThat(log.logEndOffset()).isEqualTo(11);

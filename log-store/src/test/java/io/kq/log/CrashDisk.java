@@ -119,9 +119,8 @@ final class CrashDisk implements LogFiles {
     private void takePicture() throws IOException {
         off = true;
         names.files()
-                .forEach(
-                        (name, file) ->
-                                CrashTrace.say("  %s: %s bytes", name, file.cached().length));
+                .forEach((name, file) ->
+                        CrashTrace.say("  %s: %s bytes", name, file.cached().length));
         boolean withProperties = random.nextInt(8) != 0;
         Files.createDirectories(picture);
         copyIndex();

@@ -147,7 +147,7 @@ final class CrashModel {
 
     /** It did not, and never will. */
     @SuppressWarnings("ReferenceEquality")
-void didNotBecome(List<Batch> next) {
+    void didNotBecome(List<Batch> next) {
         since.removeIf(state -> state == next);
     }
 
@@ -187,7 +187,7 @@ void didNotBecome(List<Batch> next) {
 
     /** All of it is, and nothing of what was cut before; what it is about to become may be, too. */
     @SuppressWarnings("ReferenceEquality")
-void allOnDisk() {
+    void allOnDisk() {
         int at = since.size() - 1;
         while (since.get(at) != now) {
             at--;

@@ -93,10 +93,9 @@ class DiskReserveOfLogsTest {
         free = RESERVE;
         try (TestStore test = store(files)) {
             PartitionLog log = test.open();
-            assertThatThrownBy(
-                            () ->
-                                    log.appendAsFollower(
-                                            List.of(Batches.stamped(0, 0, Batches.of("a"))), NOW))
+            assertThatThrownBy(() ->
+                            log.appendAsFollower(
+                                    List.of(Batches.stamped(0, 0, Batches.of("a"))), NOW))
                     .isInstanceOfSatisfying(
                             RejectedException.class,
                             e -> assertThat(e.code()).isEqualTo(ErrorCode.DISK_FULL));

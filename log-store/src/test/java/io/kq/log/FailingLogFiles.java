@@ -50,12 +50,11 @@ final class FailingLogFiles implements LogFiles {
 
     @Override
     public Optional<Writeback> writeback(Path directory) {
-        return Optional.of(
-                file -> {
-                    if (writebackFails) {
-                        throw new IOException(BROKEN);
-                    }
-                });
+        return Optional.of(file -> {
+            if (writebackFails) {
+                throw new IOException(BROKEN);
+            }
+        });
     }
 
     /** Run before a file is deleted. */

@@ -58,12 +58,11 @@ class IndexLossTest {
                 LogInspection.segments(partition).get(0), batch -> starts.add(batch.position()));
         assertThat(LogInspection.index(directory, partition).orElseThrow())
                 .hasSizeGreaterThan(BATCHES / 3)
-                .allSatisfy(
-                        entry -> {
-                            assertThat(starts).contains(entry.position());
-                            assertThat(starts.indexOf(entry.position()))
-                                    .isEqualTo((int) entry.baseOffset() / 2);
-                        });
+                .allSatisfy(entry -> {
+                    assertThat(starts).contains(entry.position());
+                    assertThat(starts.indexOf(entry.position()))
+                            .isEqualTo((int) entry.baseOffset() / 2);
+                });
     }
 
     @Test

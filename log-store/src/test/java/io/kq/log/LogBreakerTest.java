@@ -27,20 +27,18 @@ class LogBreakerTest {
 
     @Test
     void aBugInAnAppendStopsTheLogUntilItIsRecovered() {
-        assertStops(
-                log -> {
-                    files.beforeWriting = LogBreakerTest::planted;
-                    log.append(Batches.of("late"), 0, NOW);
-                });
+        assertStops(log -> {
+            files.beforeWriting = LogBreakerTest::planted;
+            log.append(Batches.of("late"), 0, NOW);
+        });
     }
 
     @Test
     void aBugInATruncationStopsTheLogUntilItIsRecovered() {
-        assertStops(
-                log -> {
-                    files.beforeDeleting = LogBreakerTest::planted;
-                    log.truncateTo(1);
-                });
+        assertStops(log -> {
+            files.beforeDeleting = LogBreakerTest::planted;
+            log.truncateTo(1);
+        });
     }
 
     private void assertStops(Consumer<PartitionLog> faulty) {

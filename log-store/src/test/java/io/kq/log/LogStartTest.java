@@ -149,12 +149,11 @@ class LogStartTest {
         try (TestStore test =
                 new TestStore(
                         directory,
-                        new CopiesBeforeDelete(
-                                () -> {
-                                    Path copy = crashes.resolve("crash" + copies.size());
-                                    TestStore.copy(directory, copy);
-                                    copies.add(copy);
-                                }))) {
+                        new CopiesBeforeDelete(() -> {
+                            Path copy = crashes.resolve("crash" + copies.size());
+                            TestStore.copy(directory, copy);
+                            copies.add(copy);
+                        }))) {
             PartitionLog log = test.open();
             fill(log, 30, NOW);
             test.runBackground();

@@ -34,15 +34,14 @@ class LogTieringTest {
                 }
             }
             assertThat(log.tiering().segments()).hasSizeGreaterThan(3);
-            open.forEach(
-                    (offset, expected) ->
-                            assertThat(
-                                            log.tiering()
-                                                    .producersAt(offset)
-                                                    .orElseThrow()
-                                                    .transactions()
-                                                    .open())
-                                    .isEqualTo(expected));
+            open.forEach((offset, expected) ->
+                    assertThat(
+                                    log.tiering()
+                                            .producersAt(offset)
+                                            .orElseThrow()
+                                            .transactions()
+                                            .open())
+                            .isEqualTo(expected));
             assertThat(log.tiering().producersAt(3).orElseThrow().transactions().open())
                     .isEqualTo(Map.of(7L, 2L));
             assertThat(log.tiering().producersAt(121)).isEmpty();

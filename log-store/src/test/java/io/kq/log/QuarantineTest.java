@@ -416,10 +416,8 @@ class QuarantineTest {
         try (TestStore test = new TestStore(directory)) {
             test.open().append(Batches.of("a"), 1, Batches.NOW);
             for (TopicIdPartition partition : new TopicIdPartition[] {file, odd}) {
-                assertThatThrownBy(
-                                () ->
-                                        test.store.open(
-                                                partition, "orders", TestStore.SMALL_SEGMENTS))
+                assertThatThrownBy(() ->
+                                test.store.open(partition, "orders", TestStore.SMALL_SEGMENTS))
                         .isInstanceOfSatisfying(
                                 RejectedException.class,
                                 e -> assertThat(e.code()).isEqualTo(ErrorCode.STORAGE_FAULT));

@@ -107,15 +107,14 @@ final class SentBatches {
             byKafka.add(new Sent((int) record.offset(), record.timestamp(), text(record.value())));
         }
         assertThat(RecordReader.readAll(batch.toContiguous(), 64 << 20))
-                .map(
-                        record ->
-                                new Sent(
-                                        (int) record.offset(),
-                                        record.timestampMillis(),
-                                        text(
-                                                record.value() == null
-                                                        ? null
-                                                        : ByteBuffer.wrap(record.value()))))
+                .map(record ->
+                        new Sent(
+                                (int) record.offset(),
+                                record.timestampMillis(),
+                                text(
+                                        record.value() == null
+                                                ? null
+                                                : ByteBuffer.wrap(record.value()))))
                 .isEqualTo(byKafka);
         return byKafka;
     }

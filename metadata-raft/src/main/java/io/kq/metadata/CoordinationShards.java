@@ -158,14 +158,13 @@ final class CoordinationShards implements Coordination, AutoCloseable {
 
         private CompletableFuture<AppliedEntry> append(ShardBatch batch) {
             return opened.thenCompose(shard -> shard.append(batch))
-                    .thenApply(
-                            entry -> {
-                                if (!entry.ignored()) {
-                                    countCommits(batch);
-                                    coordinator.onApplied(batch);
-                                }
-                                return entry;
-                            });
+                    .thenApply(entry -> {
+                        if (!entry.ignored()) {
+                            countCommits(batch);
+                            coordinator.onApplied(batch);
+                        }
+                        return entry;
+                    });
         }
 
         private void countCommits(ShardBatch batch) {
@@ -289,10 +288,8 @@ final class CoordinationShards implements Coordination, AutoCloseable {
      */
     boolean isNeeded() {
         return openGroups()
-                .anyMatch(
-                        group ->
-                                group.view().alive()
-                                        && group.membership().includes(config.nodeId()));
+                .anyMatch(group ->
+                        group.view().alive() && group.membership().includes(config.nodeId()));
     }
 
     /** By shard number; none before the first voters are in the metadata. */
@@ -303,12 +300,11 @@ final class CoordinationShards implements Coordination, AutoCloseable {
                         ? 0
                         : now.cluster().coordinationShardCount();
         return IntStream.range(0, count)
-                .mapToObj(
-                        number ->
-                                Optional.ofNullable(shards.get(number))
-                                        .flatMap(Shard::group)
-                                        .map(RatisGroup::membership)
-                                        .orElse(GroupMembership.UNKNOWN))
+                .mapToObj(number ->
+                        Optional.ofNullable(shards.get(number))
+                                .flatMap(Shard::group)
+                                .map(RatisGroup::membership)
+                                .orElse(GroupMembership.UNKNOWN))
                 .toList();
     }
 
@@ -373,11 +369,10 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     /** At once, not at the next watch. */
     private void look() {
         if (lookPlanned.compareAndSet(false, true)) {
-            keeper.submit(
-                    () -> {
-                        lookPlanned.set(false);
-                        lookNow();
-                    });
+            keeper.submit(() -> {
+                lookPlanned.set(false);
+                lookNow();
+            });
         }
     }
 
@@ -428,10 +423,9 @@ final class CoordinationShards implements Coordination, AutoCloseable {
     /** By the name that this node's vote has now. */
     private boolean isAmong(List<Voter> voters) {
         return voters.stream()
-                .anyMatch(
-                        voter ->
-                                voter.nodeId() == config.nodeId()
-                                        && voter.directoryId().equals(config.directoryId()));
+                .anyMatch(voter ->
+                        voter.nodeId() == config.nodeId()
+                                && voter.directoryId().equals(config.directoryId()));
     }
 
     private void open(RatisQuorum server, Shard shard, List<Voter> founders) {

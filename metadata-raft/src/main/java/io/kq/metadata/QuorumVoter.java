@@ -186,11 +186,9 @@ final class QuorumVoter implements MetadataQuorum {
     public <R> List<CompletableFuture<R>> submitAll(
             Map<UUID, ? extends MetadataOperation<R>> byRequestId) {
         return whyNotHere()
-                .map(
-                        refusal ->
-                                Collections.nCopies(
-                                        byRequestId.size(),
-                                        CompletableFuture.<R>failedFuture(refusal)))
+                .map(refusal ->
+                        Collections.nCopies(
+                                byRequestId.size(), CompletableFuture.<R>failedFuture(refusal)))
                 .orElseGet(() -> controller.submitAll(byRequestId));
     }
 
@@ -416,9 +414,8 @@ final class QuorumVoter implements MetadataQuorum {
         var _ =
                 controller
                         .submit(Optional.empty(), new WriteVoters(agreed))
-                        .whenComplete(
-                                (version, failure) ->
-                                        publishLoop.submit(() -> writesVoters = false));
+                        .whenComplete((version, failure) ->
+                                publishLoop.submit(() -> writesVoters = false));
     }
 
     /** Publisher's loop. */
@@ -492,13 +489,12 @@ final class QuorumVoter implements MetadataQuorum {
 
         /** At once, not at the next watch. */
         private void look() {
-            publishLoop.submit(
-                    () -> {
-                        if (started.isDone()) {
-                            lookAtRaft();
-                            writeVoters();
-                        }
-                    });
+            publishLoop.submit(() -> {
+                if (started.isDone()) {
+                    lookAtRaft();
+                    writeVoters();
+                }
+            });
         }
     }
 }

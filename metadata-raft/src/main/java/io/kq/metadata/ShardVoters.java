@@ -37,10 +37,8 @@ final class ShardVoters {
             return;
         }
         group.voters()
-                .ifPresent(
-                        agreed ->
-                                nextStep(agreed, wanted)
-                                        .ifPresent(next -> change(group, agreed, next)));
+                .ifPresent(agreed ->
+                        nextStep(agreed, wanted).ifPresent(next -> change(group, agreed, next)));
     }
 
     /**
@@ -50,14 +48,11 @@ final class ShardVoters {
      */
     static Optional<List<Voter>> nextStep(List<Voter> agreed, List<Voter> wanted) {
         return Stream.concat(wanted.stream(), agreed.stream())
-                .map(
-                        voter ->
-                                Stream.concat(
-                                                agreed.stream()
-                                                        .filter(v -> v.nodeId() != voter.nodeId()),
-                                                wanted.stream()
-                                                        .filter(v -> v.nodeId() == voter.nodeId()))
-                                        .toList())
+                .map(voter ->
+                        Stream.concat(
+                                        agreed.stream().filter(v -> v.nodeId() != voter.nodeId()),
+                                        wanted.stream().filter(v -> v.nodeId() == voter.nodeId()))
+                                .toList())
                 .filter(next -> !GroupMembership.sameVoters(next, agreed))
                 .findFirst();
     }
@@ -67,16 +62,15 @@ final class ShardVoters {
         LOG.info("Changing the voters of a shard shard={} from={} to={}", shard, agreed, next);
         var _ =
                 group.changeVoters(agreed, next)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        LOG.info(
-                                                "Failed to change the voters of a shard, will retry"
-                                                        + " shard={} cause={}",
-                                                shard,
-                                                failure.toString());
-                                    }
-                                    loop.submit(() -> changing = false);
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                LOG.info(
+                                        "Failed to change the voters of a shard, will retry"
+                                                + " shard={} cause={}",
+                                        shard,
+                                        failure.toString());
+                            }
+                            loop.submit(() -> changing = false);
+                        });
     }
 }

@@ -77,11 +77,9 @@ final class VoterReachability {
         }
         boolean fenced =
                 image.broker(config.nodeId())
-                        .filter(
-                                self ->
-                                        self.fenced()
-                                                && self.incarnationId()
-                                                        .equals(environment.incarnationId()))
+                        .filter(self ->
+                                self.fenced()
+                                        && self.incarnationId().equals(environment.incarnationId()))
                         .isPresent();
         // Whoever leads a shard reaches a majority. Unless that is slow, it has a metadata leader.
         boolean shutOut = controller.nodeId() < 0 && !raft.join().isSlow();

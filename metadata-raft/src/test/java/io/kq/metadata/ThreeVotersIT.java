@@ -97,10 +97,8 @@ class ThreeVotersIT {
                     "all know who controls",
                     () ->
                             quorum.running().stream()
-                                    .allMatch(
-                                            v ->
-                                                    v.controller().nodeId()
-                                                            == quorum.idOf(controller)));
+                                    .allMatch(v ->
+                                            v.controller().nodeId() == quorum.idOf(controller)));
             assertThat(controller.status().voters()).hasSize(3).allMatch(v -> v.up());
             assertThat(StateHash.of(controller.image())).isNotZero();
             assertThat(quorum.faults).isEmpty();

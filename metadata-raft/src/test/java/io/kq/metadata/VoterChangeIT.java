@@ -101,11 +101,8 @@ class VoterChangeIT {
     }
 
     private static void assertRefused(TestQuorum quorum, List<Voter> expected, List<Voter> next) {
-        assertThatThrownBy(
-                        () ->
-                                quorum.controller()
-                                        .changeVoters(expected, next)
-                                        .get(20, TimeUnit.SECONDS))
+        assertThatThrownBy(() ->
+                        quorum.controller().changeVoters(expected, next).get(20, TimeUnit.SECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOfSatisfying(

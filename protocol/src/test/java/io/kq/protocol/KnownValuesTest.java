@@ -53,16 +53,13 @@ class KnownValuesTest {
         assertRejected(() -> SchemaCodec.fromProto(Schema.newBuilder().setTypeValue(NEW).build()));
         assertRejected(
                 () -> SchemaCodec.fromProto(SchemaConfig.newBuilder().setModeValue(NEW).build()));
-        assertRejected(
-                () ->
-                        SchemaCodec.fromProto(
-                                SchemaConfig.newBuilder().setCompatibilityValue(NEW).build()));
+        assertRejected(() ->
+                SchemaCodec.fromProto(
+                        SchemaConfig.newBuilder().setCompatibilityValue(NEW).build()));
         assertRejected(
                 () -> SchemaCodec.record(RegisteredSchema.newBuilder().setStateValue(NEW).build()));
-        assertRejected(
-                () ->
-                        MirrorCodec.fromProto(
-                                MirrorSelection.newBuilder().addSkipped("NEW").build()));
+        assertRejected(() ->
+                MirrorCodec.fromProto(MirrorSelection.newBuilder().addSkipped("NEW").build()));
     }
 
     private static void assertRejected(ThrowingCallable decoding) {

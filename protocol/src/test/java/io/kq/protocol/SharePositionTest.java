@@ -82,10 +82,8 @@ class SharePositionTest {
 
             assertThat(longestFirst(limited))
                     .isEqualTo(longestFirst(all).stream().limit(limit).toList());
-            limited.forEach(
-                    (key, kept) ->
-                            assertThat(kept.intersection(requireNonNull(all.get(key))))
-                                    .isEqualTo(kept));
+            limited.forEach((key, kept) ->
+                    assertThat(kept.intersection(requireNonNull(all.get(key)))).isEqualTo(kept));
         }
     }
 

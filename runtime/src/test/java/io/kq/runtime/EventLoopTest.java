@@ -29,10 +29,9 @@ class EventLoopTest {
         CompletableFuture<Throwable> fault = new CompletableFuture<>();
         CompletableFuture<Boolean> after = new CompletableFuture<>();
         try (EventLoop loop = EventLoop.start("test", (where, cause) -> fault.complete(cause))) {
-            loop.submit(
-                    () -> {
-                        throw new IllegalStateException("bug");
-                    });
+            loop.submit(() -> {
+                throw new IllegalStateException("bug");
+            });
             loop.submit(() -> after.complete(loop.isCurrent()));
             assertThat(fault.get()).hasMessage("bug");
             assertThat(after.get()).isTrue();
@@ -43,10 +42,9 @@ class EventLoopTest {
     void callsTheFaultHandlerAlthoughTheReportRunsOutOfMemory() {
         CompletableFuture<String> fault = new CompletableFuture<>();
         try (EventLoop loop = EventLoop.start("test", (where, cause) -> fault.complete(where))) {
-            loop.submit(
-                    () -> {
-                        throw new UnreportableException();
-                    });
+            loop.submit(() -> {
+                throw new UnreportableException();
+            });
             assertThat(fault).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("event loop test");
         }
     }

@@ -18,10 +18,9 @@ public final class NoBugs {
     /** For nodes in the test's JVM. */
     public static void since(Bugs.Watch start) {
         start.latest()
-                .ifPresent(
-                        bug -> {
-                            throw new AssertionError(Bugs.MARKER + " " + bug.what(), bug.cause());
-                        });
+                .ifPresent(bug -> {
+                    throw new AssertionError(Bugs.MARKER + " " + bug.what(), bug.cause());
+                });
     }
 
     /** For a node process. Reads the rotated files too. */

@@ -14,12 +14,11 @@ class SerialExecutorTest {
 
     @Test
     void aTaskThatATaskSubmitsRunsAfterIt() {
-        executor.execute(
-                () -> {
-                    executor.execute(() -> ran.add(2));
-                    executor.execute(() -> ran.add(3));
-                    ran.add(1);
-                });
+        executor.execute(() -> {
+            executor.execute(() -> ran.add(2));
+            executor.execute(() -> ran.add(3));
+            ran.add(1);
+        });
 
         assertThat(ran).containsExactly(1, 2, 3);
     }

@@ -21,18 +21,17 @@ class TokenBucketModelTest {
         Long chosen = Long.getLong("kq.seed");
         LongStream seeds =
                 chosen == null ? LongStream.range(0, Seeds.count(300)) : LongStream.of(chosen);
-        seeds.forEach(
-                seed -> {
-                    Run run = new Run(RandomSource.seeded(seed));
-                    try {
-                        for (int step = 0; step < STEPS; step++) {
-                            run.step();
-                            run.compare();
-                        }
-                    } catch (AssertionError broken) {
-                        throw new AssertionError("-Dkq.seed=" + seed, broken);
-                    }
-                });
+        seeds.forEach(seed -> {
+            Run run = new Run(RandomSource.seeded(seed));
+            try {
+                for (int step = 0; step < STEPS; step++) {
+                    run.step();
+                    run.compare();
+                }
+            } catch (AssertionError broken) {
+                throw new AssertionError("-Dkq.seed=" + seed, broken);
+            }
+        });
     }
 
     private static final class Run {

@@ -5,8 +5,8 @@ import io.kq.protocol.schema.Compatibility;
 import io.kq.protocol.schema.SchemaVersion;
 import io.kq.schema.format.ParsedSchema;
 import io.kq.schema.format.WorkBudget;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -66,24 +66,22 @@ public final class CompatibilityCheck {
         List<String> problems = new ArrayList<>();
         if (level.isBackward()) {
             read(candidate, old, budget)
-                    .forEach(
-                            problem ->
-                                    problems.add(
-                                            "The new schema (reader) cannot read data of version "
-                                                    + version
-                                                    + " (writer): "
-                                                    + problem));
+                    .forEach(problem ->
+                            problems.add(
+                                    "The new schema (reader) cannot read data of version "
+                                            + version
+                                            + " (writer): "
+                                            + problem));
         }
         if (level.isForward()) {
             read(old, candidate, budget)
-                    .forEach(
-                            problem ->
-                                    problems.add(
-                                            "Version "
-                                                    + version
-                                                    + " (reader) cannot read data of the new schema"
-                                                    + " (writer): "
-                                                    + problem));
+                    .forEach(problem ->
+                            problems.add(
+                                    "Version "
+                                            + version
+                                            + " (reader) cannot read data of the new schema"
+                                            + " (writer): "
+                                            + problem));
         }
         return Collections.unmodifiableList(problems);
     }

@@ -64,17 +64,15 @@ public final class SchemaParser {
         budget.reserve(4L * definition.length());
         budget.reserve(JsonTrees.heapBytes(definition.metadata()));
         budget.reserve(JsonTrees.heapBytes(definition.ruleSet()));
-        return withinStack(
-                () ->
-                        switch (definition.type()) {
-                            case AVRO -> AvroSchema.parse(sources, budget);
-                            case PROTOBUF -> ProtobufSchema.parse(sources, budget);
-                            case JSON -> JsonSchema.parse(sources, budget);
-                            case UNKNOWN ->
-                                    throw RegistryError.INVALID_SCHEMA.because(
-                                            "The format of the schema needs a newer version of"
-                                                    + " kq.");
-                        });
+        return withinStack(() ->
+                switch (definition.type()) {
+                    case AVRO -> AvroSchema.parse(sources, budget);
+                    case PROTOBUF -> ProtobufSchema.parse(sources, budget);
+                    case JSON -> JsonSchema.parse(sources, budget);
+                    case UNKNOWN ->
+                            throw RegistryError.INVALID_SCHEMA.because(
+                                    "The format of the schema needs a newer version of" + " kq.");
+                });
     }
 
     /**

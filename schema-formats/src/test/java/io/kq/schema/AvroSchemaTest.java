@@ -87,9 +87,8 @@ class AvroSchemaTest {
                         "cyclic",
                         "{'type':'array','items':".repeat(200) + "'int'" + "}".repeat(200),
                         "levels deep")
-                .forEach(
-                        (text, cause) ->
-                                assertRejected(ErrorCode.INVALID_SCHEMA, cause, () -> avro(text)));
+                .forEach((text, cause) ->
+                        assertRejected(ErrorCode.INVALID_SCHEMA, cause, () -> avro(text)));
     }
 
     @Test
@@ -153,12 +152,11 @@ class AvroSchemaTest {
                         "{'id':1,'items':[],'extra':{},'other':1}", "field 'other'",
                         "{'id':1,'items':[{'price':1.234,'size':'S'}],'extra':{}}",
                                 "field 'items[0].price'")
-                .forEach(
-                        (value, text) ->
-                                assertRejected(
-                                        ErrorCode.INVALID_RECORD,
-                                        text,
-                                        () -> order.encode(json(value), "")));
+                .forEach((value, text) ->
+                        assertRejected(
+                                ErrorCode.INVALID_RECORD,
+                                text,
+                                () -> order.encode(json(value), "")));
         assertRejected(
                 ErrorCode.INVALID_RECORD,
                 "field 'items[0].size': index 2",

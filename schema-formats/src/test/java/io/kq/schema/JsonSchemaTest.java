@@ -288,10 +288,8 @@ class JsonSchemaTest {
                         "object or a boolean",
                         "{'items':".repeat(200) + "{}" + "}".repeat(200),
                         "levels deep")
-                .forEach(
-                        (text, cause) ->
-                                assertRejected(
-                                        ErrorCode.INVALID_SCHEMA, cause, () -> schema(text)));
+                .forEach((text, cause) ->
+                        assertRejected(ErrorCode.INVALID_SCHEMA, cause, () -> schema(text)));
     }
 
     @ParameterizedTest

@@ -92,11 +92,10 @@ class JsonValidationTest {
                     keyword[0],
                     keyword[1]
                             .chars()
-                            .mapToObj(
-                                    c ->
-                                            c == 'S'
-                                                    ? randomSchema(random, depth + 1)
-                                                    : Character.toString(c))
+                            .mapToObj(c ->
+                                    c == 'S'
+                                            ? randomSchema(random, depth + 1)
+                                            : Character.toString(c))
                             .collect(Collectors.joining()));
         }
         StringJoiner schema = new StringJoiner(",", "{", "}");
@@ -126,7 +125,8 @@ class JsonValidationTest {
         SchemaRegistry registry =
                 SchemaRegistry.withDefaultDialect(
                         dialect,
-                        builder -> builder.schemaLoader(loader -> loader.fetchRemoteResources(false)));
+                        builder ->
+                                builder.schemaLoader(loader -> loader.fetchRemoteResources(false)));
         int seeds = Seeds.count(Integer.getInteger("kq.seeds", 400));
         int accepted = 0;
         for (int seed = 0; seed < seeds; seed++) {
@@ -189,7 +189,12 @@ class JsonValidationTest {
                     """)
     void followsTheSpecification(String keywords, String valid, String invalid) {
         ParsedSchema parsed =
-                schema("{'$schema':'" + SpecificationVersion.DRAFT_2020_12.getDialectId() + "'," + keywords + "}");
+                schema(
+                        "{'$schema':'"
+                                + SpecificationVersion.DRAFT_2020_12.getDialectId()
+                                + "',"
+                                + keywords
+                                + "}");
         assertThat(accepts(parsed, payload(valid))).isTrue();
         assertThat(accepts(parsed, payload(invalid))).isFalse();
     }

@@ -323,12 +323,11 @@ class ProtobufSchemaTest {
                         "names no message",
                         "",
                         "index is missing")
-                .forEach(
-                        (payload, text) ->
-                                assertRejected(
-                                        ErrorCode.INVALID_RECORD,
-                                        text,
-                                        () -> order.validate(hex(payload))));
+                .forEach((payload, text) ->
+                        assertRejected(
+                                ErrorCode.INVALID_RECORD,
+                                text,
+                                () -> order.validate(hex(payload))));
         assertRejected(
                 ErrorCode.INVALID_RECORD,
                 "field 'id'",
@@ -360,9 +359,8 @@ class ProtobufSchemaTest {
                         "neither",
                         "message M {".repeat(200) + "}".repeat(200),
                         "levels deep")
-                .forEach(
-                        (text, cause) ->
-                                assertRejected(ErrorCode.INVALID_SCHEMA, cause, () -> proto(text)));
+                .forEach((text, cause) ->
+                        assertRejected(ErrorCode.INVALID_SCHEMA, cause, () -> proto(text)));
     }
 
     @ParameterizedTest

@@ -213,13 +213,14 @@ class SchemaBudgetTest {
 
     @Test
     void referencesThatDoubleAreCompiledOnce() {
-        IntFunction<String> level = i -> "'d%1$d':{'properties':{'a':{'$ref':'#/$defs/d%2$d'},'b':{'$ref':'#/$defs/d%2$d'}}}".formatted(i, i + 1);
+        IntFunction<String> level =
+                i ->
+                        "'d%1$d':{'properties':{'a':{'$ref':'#/$defs/d%2$d'},'b':{'$ref':'#/$defs/d%2$d'}}}"
+                                .formatted(i, i + 1);
         ParsedSchema schema =
                 parse(
                         JSON,
-                        "{'$ref':'#/$defs/d0','$defs':{"
-                                + list(3_000, level)
-                                + ",'d3000':{}}}");
+                        "{'$ref':'#/$defs/d0','$defs':{" + list(3_000, level) + ",'d3000':{}}}");
         assertThat(Schemas.roundTrip(schema, "{'a':{'b':{}}}")).hasSize(14);
         assertRejected(
                 ErrorCode.INVALID_SCHEMA, "nested too deeply", () -> compare(schema, schema, 1));

@@ -65,15 +65,13 @@ class SchemaParserTest {
     private static boolean allows(Compatibility level, String candidate, String... existing) {
         List<SchemaVersion> versions =
                 IntStream.range(0, existing.length)
-                        .mapToObj(
-                                i ->
-                                        new SchemaVersion(
-                                                "s",
-                                                i + 1,
-                                                i + 1,
-                                                definition(
-                                                        SchemaType.AVRO, "'" + existing[i] + "'"),
-                                                false))
+                        .mapToObj(i ->
+                                new SchemaVersion(
+                                        "s",
+                                        i + 1,
+                                        i + 1,
+                                        definition(SchemaType.AVRO, "'" + existing[i] + "'"),
+                                        false))
                         .toList();
         return CompatibilityCheck.problems(
                         level,
@@ -103,12 +101,11 @@ class SchemaParserTest {
                                 target -> Optional.of(referring(target.subject() + "a")),
                         "of type AVRO",
                                 target -> Optional.of(definition(SchemaType.AVRO, "'int'")));
-        resolvers.forEach(
-                (cause, resolver) ->
-                        assertRejected(
-                                ErrorCode.INVALID_SCHEMA,
-                                cause,
-                                () -> SchemaParser.parse(referring("a"), resolver)));
+        resolvers.forEach((cause, resolver) ->
+                assertRejected(
+                        ErrorCode.INVALID_SCHEMA,
+                        cause,
+                        () -> SchemaParser.parse(referring("a"), resolver)));
     }
 
     @ParameterizedTest

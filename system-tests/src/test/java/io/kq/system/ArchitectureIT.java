@@ -349,14 +349,13 @@ class ArchitectureIT {
                                         .filter(s -> s.getPackageName().startsWith("io.kq"))
                                         .filter(handWritten())
                                         .filter(s -> !s.isEnum())
-                                        .ifPresent(
-                                                s ->
-                                                        events.add(
-                                                                SimpleConditionEvent.violated(
-                                                                        item,
-                                                                        item.getName()
-                                                                                + " extends "
-                                                                                + s.getName())));
+                                        .ifPresent(s ->
+                                                events.add(
+                                                        SimpleConditionEvent.violated(
+                                                                item,
+                                                                item.getName()
+                                                                        + " extends "
+                                                                        + s.getName())));
                             }
                         })
                 .check(KQ);

@@ -1,8 +1,6 @@
 package io.kq.system;
 
-import static io.kq.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kq.system.harness.Cluster;
 import io.kq.system.harness.NodeProcess;
@@ -97,18 +95,17 @@ class BrokerMainIT {
     void directoriesThatAStartCouldNotUseAreFoundByACheckToo() throws IOException {
         Path file = Files.createFile(directory.resolve("no-directory"));
         Map.of("data.dirs", "DATA_DIRECTORY", "logging.directory", "LOG_DIRECTORY")
-                .forEach(
-                        (setting, what) -> {
-                            Ran outcome =
-                                    run(
-                                            Map.of("KQ_CONF_NODE_ID", "0"),
-                                            "--check-config",
-                                            "--override",
-                                            setting + "=" + file.resolve("below"));
-                            assertThat(outcome.exitCode()).isEqualTo(1);
-                            assertThat(outcome.err())
-                                    .contains("[" + what + "_UNUSABLE]", "next: check " + setting);
-                        });
+                .forEach((setting, what) -> {
+                    Ran outcome =
+                            run(
+                                    Map.of("KQ_CONF_NODE_ID", "0"),
+                                    "--check-config",
+                                    "--override",
+                                    setting + "=" + file.resolve("below"));
+                    assertThat(outcome.exitCode()).isEqualTo(1);
+                    assertThat(outcome.err())
+                            .contains("[" + what + "_UNUSABLE]", "next: check " + setting);
+                });
     }
 
     @Test

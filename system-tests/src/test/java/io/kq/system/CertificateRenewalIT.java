@@ -151,12 +151,8 @@ class CertificateRenewalIT {
             before.put(node, reloads(node));
         }
         replaceFiles.execute();
-        before.forEach(
-                (node, count) ->
-                        eventually(
-                                "node " + node.id() + " reloads",
-                                TIMEOUT,
-                                () -> reloads(node) > count));
+        before.forEach((node, count) ->
+                eventually("node " + node.id() + " reloads", TIMEOUT, () -> reloads(node) > count));
     }
 
     private static long reloads(NodeProcess node) throws IOException {

@@ -60,11 +60,10 @@ class ClusterIT {
         nodes = cluster.nodes();
         channels =
                 nodes.stream()
-                        .map(
-                                node ->
-                                        NettyChannelBuilder.forTarget(node.address())
-                                                .usePlaintext()
-                                                .build())
+                        .map(node ->
+                                NettyChannelBuilder.forTarget(node.address())
+                                        .usePlaintext()
+                                        .build())
                         .toList();
     }
 

@@ -62,11 +62,8 @@ class ControllerRoleIT {
             cluster.nodes().forEach(NodeProcess::stop);
             ok("kq server backup last --config " + voter.configFile());
             cluster.nodes()
-                    .forEach(
-                            node ->
-                                    ok(
-                                            "kq server restore last --execute --config "
-                                                    + node.configFile()));
+                    .forEach(node ->
+                            ok("kq server restore last --execute --config " + node.configFile()));
             startAll(cluster);
             assertOnlyNodeOneHostsReplicas("second");
             assertThat(ok("kq consume --topic orders --group billing --until-end"))

@@ -260,12 +260,8 @@ class GroupChurnIT {
                 () -> {
                     watch();
                     return ends.entrySet().stream()
-                            .allMatch(
-                                    end ->
-                                            end.getValue()
-                                                    .equals(
-                                                            committed.get(
-                                                                    end.getKey().partition())));
+                            .allMatch(end ->
+                                    end.getValue().equals(committed.get(end.getKey().partition())));
                 });
         System.out.printf(
                 "seed %d: %d events, %d records, all read%n",

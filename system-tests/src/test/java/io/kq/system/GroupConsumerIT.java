@@ -279,12 +279,11 @@ class GroupConsumerIT {
     void memberThatIsInterruptedReturnsFromItsPoll() {
         try (KqGroupConsumer consumer = memberThatHasPolledAll()) {
             CompletableFuture<?> staysInterrupted =
-                    answer(
-                            () -> {
-                                Thread.currentThread().interrupt();
-                                assertThat(consumer.poll(Duration.ofMinutes(5))).isEmpty();
-                                return Thread.interrupted();
-                            });
+                    answer(() -> {
+                        Thread.currentThread().interrupt();
+                        assertThat(consumer.poll(Duration.ofMinutes(5))).isEmpty();
+                        return Thread.interrupted();
+                    });
             assertThat(staysInterrupted).succeedsWithin(Duration.ofSeconds(30)).isEqualTo(true);
         }
     }
@@ -313,17 +312,16 @@ class GroupConsumerIT {
     private static boolean closeInCallback(KqGroupConsumer consumer) {
         Thread application = Thread.currentThread();
         return consumer.commitAsync(Map.of(FIRST, GroupOffset.of(1)))
-                .thenApply(
-                        done -> {
-                            boolean elsewhere = !Thread.currentThread().equals(application);
-                            if (elsewhere) {
-                                // A poll that is refused does not make this the polling thread.
-                                assertThatIllegalStateException()
-                                        .isThrownBy(() -> consumer.poll(Duration.ZERO));
-                                consumer.close();
-                            }
-                            return elsewhere;
-                        })
+                .thenApply(done -> {
+                    boolean elsewhere = !Thread.currentThread().equals(application);
+                    if (elsewhere) {
+                        // A poll that is refused does not make this the polling thread.
+                        assertThatIllegalStateException()
+                                .isThrownBy(() -> consumer.poll(Duration.ZERO));
+                        consumer.close();
+                    }
+                    return elsewhere;
+                })
                 .join();
     }
 
@@ -338,13 +336,12 @@ class GroupConsumerIT {
         try (KqGroupConsumer consumer =
                 KqGroupConsumer.open(client, ConsumerConfig.defaults(), group)) {
             CompletableFuture<?> polls =
-                    answer(
-                            () -> {
-                                for (int i = 0; i < 15; i++) {
-                                    assertThat(consumer.poll(Duration.ofMillis(100))).isEmpty();
-                                }
-                                return "";
-                            });
+                    answer(() -> {
+                        for (int i = 0; i < 15; i++) {
+                            assertThat(consumer.poll(Duration.ofMillis(100))).isEmpty();
+                        }
+                        return "";
+                    });
             assertThat(polls).succeedsWithin(Duration.ofSeconds(30));
         }
     }

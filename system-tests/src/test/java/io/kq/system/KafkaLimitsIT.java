@@ -78,10 +78,8 @@ class KafkaLimitsIT {
     private List<Map<Errors, Integer>> call(int count, ApiMessage request, int version) {
         Frame frame = Frame.of(request, version);
         List<CompletableFuture<Map<Errors, Integer>>> calls =
-                Stream.generate(
-                                () ->
-                                        CompletableFuture.supplyAsync(
-                                                () -> exchange(frame), NEW_THREAD))
+                Stream.generate(() ->
+                                CompletableFuture.supplyAsync(() -> exchange(frame), NEW_THREAD))
                         .limit(count)
                         .toList();
         return calls.stream().map(CompletableFuture::join).toList();
@@ -150,11 +148,10 @@ class KafkaLimitsIT {
         var request = new MetadataRequestData().setTopics(topics).setAllowAutoTopicCreation(false);
 
         assertThat(call(1, request, 12))
-                .allSatisfy(
-                        errors ->
-                                assertThat(errors)
-                                        .containsKey(Errors.NONE)
-                                        .containsEntry(Errors.UNKNOWN_TOPIC_OR_PARTITION, 10_000));
+                .allSatisfy(errors ->
+                        assertThat(errors)
+                                .containsKey(Errors.NONE)
+                                .containsEntry(Errors.UNKNOWN_TOPIC_OR_PARTITION, 10_000));
     }
 
     @Test

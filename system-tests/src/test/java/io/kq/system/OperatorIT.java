@@ -70,12 +70,11 @@ class OperatorIT {
     private List<Described> described() {
         Matcher found = PARTITION.matcher(ok("kq topics --describe --topic t"));
         return found.results()
-                .map(
-                        r ->
-                                new Described(
-                                        r.group(1),
-                                        Arrays.asList(r.group(2).split(",", -1)),
-                                        Arrays.asList(r.group(3).split(",", -1))))
+                .map(r ->
+                        new Described(
+                                r.group(1),
+                                Arrays.asList(r.group(2).split(",", -1)),
+                                Arrays.asList(r.group(3).split(",", -1))))
                 .toList();
     }
 

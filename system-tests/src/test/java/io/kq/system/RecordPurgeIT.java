@@ -56,12 +56,9 @@ class RecordPurgeIT {
                     "four points without the records",
                     () ->
                             admin.listRestorePoints().join().stream()
-                                            .filter(
-                                                    later ->
-                                                            later.completeUntil()
-                                                                    .equals(
-                                                                            Optional.of(
-                                                                                    Instant.MAX)))
+                                            .filter(later ->
+                                                    later.completeUntil()
+                                                            .equals(Optional.of(Instant.MAX)))
                                             .count()
                                     >= 4);
             assertThat(restore(kq, point, "before")).isEqualTo("a\nb\n");

@@ -119,11 +119,8 @@ class StreamsGroupIT {
                     .contains("ACTIVE: 0:[0,1]; 1:[0,1];");
             assertThat(kq("topics describe counter-counts-changelog"))
                     .contains("cleanup.policy=compact");
-            assertThatThrownBy(
-                            () ->
-                                    kq(
-                                            "groups --delete --group counter"
-                                                    + " --delete-all-internal-topics"))
+            assertThatThrownBy(() ->
+                            kq("groups --delete --group counter" + " --delete-all-internal-topics"))
                     .hasMessageContaining("GROUP_NOT_EMPTY");
             assertThat(kq("topics list").lines()).contains("counter-counts-changelog");
             assertThat(counter.failures()).isEmpty();

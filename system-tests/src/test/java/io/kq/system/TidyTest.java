@@ -138,11 +138,8 @@ class TidyTest {
                 Pattern.compile("FeatureLevel|ChangedDefault|DefaultChange|MetadataImage");
         List<Path> others =
                 java("/src/main/").stream()
-                        .filter(
-                                file ->
-                                        !declaration
-                                                .matcher(file.getFileName().toString())
-                                                .lookingAt())
+                        .filter(file ->
+                                !declaration.matcher(file.getFileName().toString()).lookingAt())
                         .toList();
         Pattern level =
                 Pattern.compile(

@@ -57,14 +57,13 @@ class TlsIT {
         cluster =
                 Cluster.prepare(directory.resolve("cluster"), 3, Map.of("tls.ca", file("ca.pem")));
         cluster.nodes()
-                .forEach(
-                        node ->
-                                node.start(
-                                        Map.of(
-                                                "tls.cert",
-                                                file("node-" + node.id() + ".pem"),
-                                                "tls.key",
-                                                file("node-" + node.id() + ".key"))));
+                .forEach(node ->
+                        node.start(
+                                Map.of(
+                                        "tls.cert",
+                                        file("node-" + node.id() + ".pem"),
+                                        "tls.key",
+                                        file("node-" + node.id() + ".key"))));
         cluster.nodes().forEach(node -> node.awaitReady());
         stranger = stranger.against(cluster);
         user = stranger.with("KQ_TLS_CA", file("ca.pem"));
@@ -123,22 +122,20 @@ class TlsIT {
     /** Whoever has stolen one node's key is that node, and no other. */
     @Test
     void nodesSpeakInTheirOwnNamesOnly() throws IOException {
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        "node-1",
-                                        channel ->
-                                                ControllerServiceGrpc.newBlockingStub(channel)
-                                                        .allocateProducerIds(idsOf(2))))
+        assertThatThrownBy(() ->
+                        call(
+                                "node-1",
+                                channel ->
+                                        ControllerServiceGrpc.newBlockingStub(channel)
+                                                .allocateProducerIds(idsOf(2))))
                 .hasMessageContaining("PERMISSION_DENIED")
                 .hasMessageContaining("not for node 2");
-        assertThatThrownBy(
-                        () ->
-                                call(
-                                        "node-1",
-                                        channel ->
-                                                ControllerServiceGrpc.newBlockingStub(channel)
-                                                        .allocateProducerIds(idsOf(1))))
+        assertThatThrownBy(() ->
+                        call(
+                                "node-1",
+                                channel ->
+                                        ControllerServiceGrpc.newBlockingStub(channel)
+                                                .allocateProducerIds(idsOf(1))))
                 .as("it is asked for its epoch")
                 .message()
                 .doesNotContain("PERMISSION_DENIED");

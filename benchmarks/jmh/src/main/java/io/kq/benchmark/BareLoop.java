@@ -68,14 +68,13 @@ final class BareLoop implements AutoCloseable {
 
     private void syncLater(FileChannel full) {
         if (syncs) {
-            syncer.execute(
-                    () -> {
-                        try {
-                            full.force(false);
-                        } catch (IOException e) {
-                            throw new UncheckedIOException(e);
-                        }
-                    });
+            syncer.execute(() -> {
+                try {
+                    full.force(false);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
         }
     }
 

@@ -23,12 +23,11 @@ final class Futures {
                 CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new));
         for (CompletableFuture<?> one : all) {
             var _ =
-                    one.whenComplete(
-                            (result, failure) -> {
-                                if (failure != null) {
-                                    done.completeExceptionally(failure);
-                                }
-                            });
+                    one.whenComplete((result, failure) -> {
+                        if (failure != null) {
+                            done.completeExceptionally(failure);
+                        }
+                    });
         }
         try {
             done.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);

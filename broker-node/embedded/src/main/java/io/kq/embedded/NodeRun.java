@@ -30,10 +30,9 @@ final class NodeRun {
 
     CompletableFuture<?> createTopic(String name, int partitions, Map<String, String> configs) {
         return (CompletableFuture<?>)
-                call(
-                        type ->
-                                type.getMethod("createTopic", String.class, int.class, Map.class)
-                                        .invoke(node, name, partitions, configs));
+                call(type ->
+                        type.getMethod("createTopic", String.class, int.class, Map.class)
+                                .invoke(node, name, partitions, configs));
     }
 
     CompletableFuture<?> stop(boolean drain) {

@@ -47,11 +47,10 @@ class IsolationIT {
     static final class Application {
 
         public static void main(String[] arguments) throws Exception {
-            Thread.setDefaultUncaughtExceptionHandler(
-                    (thread, failure) -> {
-                        System.err.println(thread + " failed: " + failure);
-                        Runtime.getRuntime().halt(1);
-                    });
+            Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+                System.err.println(thread + " failed: " + failure);
+                Runtime.getRuntime().halt(1);
+            });
             // This class path has kq's logging too: the application's own must be set up first.
             var _ = org.slf4j.LoggerFactory.getILoggerFactory();
             Logger own = Logger.getLogger("application");

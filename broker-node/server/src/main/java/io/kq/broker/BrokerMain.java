@@ -156,14 +156,9 @@ public final class BrokerMain {
         Settings settings = settings(file.properties(), input.overrides(), environment, err);
         if (arguments.mode() == Arguments.Mode.SHOW_CONFIG) {
             settings.all()
-                    .forEach(
-                            (key, setting) ->
-                                    out.println(
-                                            key.name()
-                                                    + "="
-                                                    + setting.text()
-                                                    + "  # "
-                                                    + setting.origin()));
+                    .forEach((key, setting) ->
+                            out.println(
+                                    key.name() + "=" + setting.text() + "  # " + setting.origin()));
             return;
         }
         Host host = Host.local(environment);
@@ -257,10 +252,8 @@ public final class BrokerMain {
             stop.run();
             RuntimeException failure =
                     DiskFull.message(e)
-                            .<RuntimeException>map(
-                                    full ->
-                                            StartRefusedException.diskFull(
-                                                    config.dataDirectory(), full))
+                            .<RuntimeException>map(full ->
+                                    StartRefusedException.diskFull(config.dataDirectory(), full))
                             .orElse(e);
             if (failure instanceof StartRefusedException refused
                     && config.own().logDirectory().isPresent()) {

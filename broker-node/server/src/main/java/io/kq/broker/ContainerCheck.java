@@ -114,13 +114,12 @@ final class ContainerCheck {
                 warn(name, "a tool with --zookeeper will fail; use --bootstrap-server");
             }
             List<String> missing = scripts.missingFiles();
-            missing.forEach(
-                    path ->
-                            warn(
-                                    name,
-                                    "a script uses "
-                                            + path
-                                            + ", which is only a placeholder in kq's image"));
+            missing.forEach(path ->
+                    warn(
+                            name,
+                            "a script uses "
+                                    + path
+                                    + ", which is only a placeholder in kq's image"));
             if (!scripts.startBroker()) {
                 out.println("# " + name + ": seems to start no broker; its command is not checked");
                 return false;

@@ -47,10 +47,8 @@ record CopyLags(
         Map<TopicIdPartition, Long> lags = new HashMap<>();
         for (PartitionMove move : moves) {
             logs.apply(move.partition())
-                    .ifPresent(
-                            log ->
-                                    lag(move, log)
-                                            .ifPresent(lag -> lags.put(move.partition(), lag)));
+                    .ifPresent(log ->
+                            lag(move, log).ifPresent(lag -> lags.put(move.partition(), lag)));
         }
         return lags;
     }

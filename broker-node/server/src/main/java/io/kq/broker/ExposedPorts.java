@@ -27,12 +27,11 @@ final class ExposedPorts {
         }
         NamedListeners.of(settings)
                 .bound()
-                .forEach(
-                        (name, address) -> {
-                            if (listeners.client(name).tls().isEmpty()) {
-                                ports.put(NamedListeners.setting(name), address);
-                            }
-                        });
+                .forEach((name, address) -> {
+                    if (listeners.client(name).tls().isEmpty()) {
+                        ports.put(NamedListeners.setting(name), address);
+                    }
+                });
         if (settings.find(NodeKeys.TLS_CERT).isEmpty()) {
             for (ConfigKey<HostPort> key :
                     List.of(

@@ -60,9 +60,7 @@ enum Feature {
         String reason = "Node " + host.nodeId() + " cannot mirror, because it " + why + ".";
         GrpcServices grpc = new GrpcServices(List.of(new MirrorsOffService(reason)), List.of());
         return NodeFeature.serving(grpc, List.of())
-                .withHealth(
-                        report ->
-                                report.withFindings(
-                                        MirrorFindings.ofDisabledNode(host.image(), reason)));
+                .withHealth(report ->
+                        report.withFindings(MirrorFindings.ofDisabledNode(host.image(), reason)));
     }
 }

@@ -52,13 +52,12 @@ final class FileCheck {
         require("DATA_DIRECTORY_UNUSABLE", "data directory " + data, data, "data.dirs");
         config.own()
                 .logDirectory()
-                .ifPresent(
-                        log ->
-                                require(
-                                        "LOG_DIRECTORY_UNUSABLE",
-                                        "log directory " + log,
-                                        log,
-                                        "logging.directory"));
+                .ifPresent(log ->
+                        require(
+                                "LOG_DIRECTORY_UNUSABLE",
+                                "log directory " + log,
+                                log,
+                                "logging.directory"));
     }
 
     /** Runs before a lock file or a native library is put there. */

@@ -95,14 +95,13 @@ public final class InProcessNode {
         CreateTopic topic = new CreateTopic(name, partitions, 0, List.of(), configs, false, false);
         TopicCreator.Request request =
                 new TopicCreator.Request(environment.random().nextUuid(), topic);
-        return started.thenCompose(
-                node -> {
-                    AdminOperations admin = node.requests().admin();
-                    return admin.creator()
-                            .create(context, request)
-                            .thenCompose(done -> admin.propagation().await(context, List.of(name)))
-                            .thenApply(confirmed -> null);
-                });
+        return started.thenCompose(node -> {
+            AdminOperations admin = node.requests().admin();
+            return admin.creator()
+                    .create(context, request)
+                    .thenCompose(done -> admin.propagation().await(context, List.of(name)))
+                    .thenApply(confirmed -> null);
+        });
     }
 
     /**

@@ -185,15 +185,14 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
     /** Keeps the dynamic settings up to date with the metadata. */
     private static AutoCloseable followMetadata(
             LiveSettings settings, NodeRetention retention, MetadataSource metadata) {
-        return metadata.subscribe(
-                delta -> {
-                    settings.set(
-                            retention.clusterSettings(delta.after()),
-                            retention.nodeSettings(delta.after()));
-                    // The defaults are added last, so that a default never applies in place of a
-                    // stored value.
-                    settings.addDefaults(KeyCatalog.changedDefaultsOf(delta.after().cluster()));
-                });
+        return metadata.subscribe(delta -> {
+            settings.set(
+                    retention.clusterSettings(delta.after()),
+                    retention.nodeSettings(delta.after()));
+            // The defaults are added last, so that a default never applies in place of a
+            // stored value.
+            settings.addDefaults(KeyCatalog.changedDefaultsOf(delta.after().cluster()));
+        });
     }
 
     /** Applies dynamic settings to the components that do not read them themselves. */

@@ -36,11 +36,8 @@ record NodeAddresses(
         given.putAll(listeners.advertised());
         Map<String, HostPort> named = new TreeMap<>();
         server.namedPorts()
-                .forEach(
-                        (name, port) ->
-                                named.put(
-                                        name,
-                                        advertised(requireNonNull(given.get(name)), port, host)));
+                .forEach((name, port) ->
+                        named.put(name, advertised(requireNonNull(given.get(name)), port, host)));
         String defaultName = config.access().listeners().defaultName();
         if (!defaultName.equals(BrokerImage.CLIENT_LISTENER)) {
             // Every broker has CLIENT too: gRPC clients fall back to it.

@@ -65,14 +65,13 @@ final class NodeBalancer {
         stop.add(
                 Stage.LEAVE,
                 "balancer's subscription",
-                metadata.subscribeController(
-                        controller -> {
-                            if (controller.nodeId() == nodeId) {
-                                balancer.activate();
-                            } else {
-                                balancer.deactivate();
-                            }
-                        }));
+                metadata.subscribeController(controller -> {
+                    if (controller.nodeId() == nodeId) {
+                        balancer.activate();
+                    } else {
+                        balancer.deactivate();
+                    }
+                }));
         stop.add(Stage.LEAVE, "balancer", balancer::deactivate);
         return balancer;
     }
@@ -97,12 +96,8 @@ final class NodeBalancer {
                         node.quorum()
                                 .get()
                                 .map(voter -> voter.submit(Optional.empty(), step))
-                                .orElseGet(
-                                        () ->
-                                                failedFuture(
-                                                        node.controller()
-                                                                .router()
-                                                                .notController())),
+                                .orElseGet(() ->
+                                        failedFuture(node.controller().router().notController())),
                 // A cluster works without its balancer, so a bug in it does not stop the node.
                 bug -> Bugs.report("Failed to run a balancing step", bug));
     }
@@ -112,11 +107,10 @@ final class NodeBalancer {
             NodeContext node, PartitionRegistry partitions, StopSequence stop) {
         CatchUpThrottle throttle = new CatchUpThrottle(partitions.timers(), node.clock());
         node.settings()
-                .follow(
-                        now ->
-                                throttle.configure(
-                                        now.get(NodeKeys.REPLICATION_CATCHUP_RATE),
-                                        now.get(BalancerKeys.RATE)));
+                .follow(now ->
+                        throttle.configure(
+                                now.get(NodeKeys.REPLICATION_CATCHUP_RATE),
+                                now.get(BalancerKeys.RATE)));
         stop.add(
                 Stage.LEAVE,
                 "catch-up throttle",

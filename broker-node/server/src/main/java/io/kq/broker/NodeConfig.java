@@ -156,12 +156,11 @@ public record NodeConfig(
     private static int nodeId(Settings settings, Host host) {
         Optional<Integer> given =
                 settings.find(NodeKeys.NODE_ID)
-                        .orElseThrow(
-                                () ->
-                                        config(
-                                                "MISSING_CONFIG",
-                                                "node.id is not set",
-                                                "give each node a unique number, 0 or greater"));
+                        .orElseThrow(() ->
+                                config(
+                                        "MISSING_CONFIG",
+                                        "node.id is not set",
+                                        "give each node a unique number, 0 or greater"));
         if (given.isPresent()) {
             return given.get();
         }
@@ -174,14 +173,13 @@ public record NodeConfig(
         }
         int ordinal =
                 host.ordinal()
-                        .orElseThrow(
-                                () ->
-                                        config(
-                                                "INVALID_CONFIG",
-                                                "node.id=auto, but the host name '"
-                                                        + host.name()
-                                                        + "' does not end with a number",
-                                                "run it in a StatefulSet, or set node.id"));
+                        .orElseThrow(() ->
+                                config(
+                                        "INVALID_CONFIG",
+                                        "node.id=auto, but the host name '"
+                                                + host.name()
+                                                + "' does not end with a number",
+                                        "run it in a StatefulSet, or set node.id"));
         return ordinal + settings.get(NodeKeys.NODE_ID_OFFSET);
     }
 
@@ -250,16 +248,15 @@ public record NodeConfig(
     private static void refuseOnePortTwice(Map<String, HostPort> listeners) {
         Map<HostPort, String> taken = new HashMap<>();
         new TreeMap<>(listeners)
-                .forEach(
-                        (key, listener) -> {
-                            String other = taken.put(listener, key);
-                            if (other != null && listener.port() != 0) {
-                                throw config(
-                                        "INVALID_CONFIG",
-                                        other + " and " + key + " are both " + listener,
-                                        "use a different port for each");
-                            }
-                        });
+                .forEach((key, listener) -> {
+                    String other = taken.put(listener, key);
+                    if (other != null && listener.port() != 0) {
+                        throw config(
+                                "INVALID_CONFIG",
+                                other + " and " + key + " are both " + listener,
+                                "use a different port for each");
+                    }
+                });
     }
 
     private static void refuseExposed(String key, HostPort listener) {

@@ -56,13 +56,11 @@ final class NodeHealth {
         var _ =
                 scans.run(this::checkStartup)
                         .exceptionally(NodeHealth::checkFailed)
-                        .thenAccept(
-                                passed -> {
-                                    if (!passed) {
-                                        timers.schedule(
-                                                STARTUP_POLL, () -> pollStartup(scans, timers));
-                                    }
-                                });
+                        .thenAccept(passed -> {
+                            if (!passed) {
+                                timers.schedule(STARTUP_POLL, () -> pollStartup(scans, timers));
+                            }
+                        });
     }
 
     private static boolean checkFailed(Throwable failure) {

@@ -13,13 +13,12 @@ final class NodeHolds {
     static NodeFeature feature(NodeContext node, NodeStorage storage, LogHolds holds) {
         return NodeFeature.NONE
                 .withMeters(new HoldMetrics(holds::status))
-                .withHealth(
-                        report ->
-                                report.withFindings(
-                                        HoldFindings.of(
-                                                node.nodeId(),
-                                                holds.status(),
-                                                node.metadata().image(),
-                                                storage.directories())));
+                .withHealth(report ->
+                        report.withFindings(
+                                HoldFindings.of(
+                                        node.nodeId(),
+                                        holds.status(),
+                                        node.metadata().image(),
+                                        storage.directories())));
     }
 }

@@ -41,9 +41,7 @@ record NodeInput(SettingsFile file, List<String> overrides) {
         }
         return ContainerSettings.read(path.get(), overrides, variables, files, notes)
                 .map(translated -> new NodeInput(translated, List.of()))
-                .orElseGet(
-                        () ->
-                                new NodeInput(
-                                        ConfigSources.load(path.map(files::resolve)), overrides));
+                .orElseGet(() ->
+                        new NodeInput(ConfigSources.load(path.map(files::resolve)), overrides));
     }
 }

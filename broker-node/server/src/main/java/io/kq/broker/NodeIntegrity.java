@@ -55,13 +55,10 @@ final class NodeIntegrity {
                 () -> IntegrityFindings.ofScrubber(nodeId, scrubber.report());
         return NodeFeature.NONE
                 .withMeters(new IntegrityMetrics(bugs::count, scrubber::report))
-                .withHealth(
-                        report ->
-                                report.withFindings(ofBugs.get())
-                                        .withFindings(ofScrubber.get())
-                                        .withFindings(
-                                                IntegrityFindings.ofStrays(
-                                                        nodeId, store.strays())));
+                .withHealth(report ->
+                        report.withFindings(ofBugs.get())
+                                .withFindings(ofScrubber.get())
+                                .withFindings(IntegrityFindings.ofStrays(nodeId, store.strays())));
     }
 
     private static ScrubSettings settings(Settings now) {

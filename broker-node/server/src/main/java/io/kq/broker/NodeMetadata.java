@@ -262,13 +262,12 @@ record NodeMetadata(
             return new Listener(NodeBootstrap.RAFT_LISTENER, listener).refusal(e);
         }
         return HaltingFaults.tooOld(e)
-                .orElseGet(
-                        () ->
-                                StartRefusedException.failed(
-                                        "METADATA_UNREADABLE",
-                                        "the metadata log " + directory + " cannot be opened: " + e,
-                                        "see the node's log; do not delete the directory: it stores"
-                                                + " this voter's vote"));
+                .orElseGet(() ->
+                        StartRefusedException.failed(
+                                "METADATA_UNREADABLE",
+                                "the metadata log " + directory + " cannot be opened: " + e,
+                                "see the node's log; do not delete the directory: it stores"
+                                        + " this voter's vote"));
     }
 
     /** A soak sizes the Raft logs for a smaller heap, so that they are purged many times. */

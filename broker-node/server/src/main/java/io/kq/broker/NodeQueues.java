@@ -62,12 +62,11 @@ final class NodeQueues {
                                 new ShareStateService(shares.node())));
         return NodeFeature.serving(grpc, ShareApis.handlers(shares))
                 .withMeters(ShareMetrics.of(shares::reports))
-                .withHealth(
-                        report ->
-                                report.withQueueProblems(
-                                        QueueProblem.of(
-                                                shares.reports(),
-                                                shares.holds(),
-                                                shares.fullPartitions())));
+                .withHealth(report ->
+                        report.withQueueProblems(
+                                QueueProblem.of(
+                                        shares.reports(),
+                                        shares.holds(),
+                                        shares.fullPartitions())));
     }
 }

@@ -34,14 +34,13 @@ final class NodeRollback implements DiskHistory {
     CompletableFuture<Void> checked(CompletableFuture<Void> active) {
         CompletableFuture<?> _ =
                 active.thenCompose(done -> admitted)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure == null) {
-                                        started.complete(null);
-                                    } else {
-                                        started.completeExceptionally(failure);
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure == null) {
+                                started.complete(null);
+                            } else {
+                                started.completeExceptionally(failure);
+                            }
+                        });
         return started;
     }
 

@@ -389,11 +389,9 @@ record NodeServices(
                 new InflightBudget(
                         node.config().serving().inflightBytesMax() / GROUPS_PART, connectionMax);
         node.settings()
-                .follow(
-                        now ->
-                                budget.bound(
-                                        now.get(NodeKeys.MAX_INFLIGHT_BYTES) / GROUPS_PART,
-                                        connectionMax));
+                .follow(now ->
+                        budget.bound(
+                                now.get(NodeKeys.MAX_INFLIGHT_BYTES) / GROUPS_PART, connectionMax));
         return budget;
     }
 

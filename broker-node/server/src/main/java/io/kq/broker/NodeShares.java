@@ -64,9 +64,8 @@ final class NodeShares {
         groups.share().offsets().useProgress(requests.progress());
         admin.configs()
                 .deadLetters()
-                .useSources(
-                        groupId ->
-                                groups.share().membership().topics(asNode(node.clock()), groupId));
+                .useSources(groupId ->
+                        groups.share().membership().topics(asNode(node.clock()), groupId));
         admin.configs().jobs().useRecorder(requests::recordHolds);
         groups.admin().useHolds(admin.configs().jobs());
         groups.share().offsets().useHolds(admin.configs().jobs());

@@ -58,14 +58,13 @@ record NodeStop(
             throws Exception {
         CompletableFuture<Void> ended = drained.copy();
         AutoCloseable subscription =
-                source.subscribe(
-                        delta -> {
-                            MetadataImage image = delta.after();
-                            if (image.brokers().keySet().stream()
-                                    .noneMatch(id -> id != nodeId && image.isActive(id))) {
-                                ended.complete(null);
-                            }
-                        });
+                source.subscribe(delta -> {
+                    MetadataImage image = delta.after();
+                    if (image.brokers().keySet().stream()
+                            .noneMatch(id -> id != nodeId && image.isActive(id))) {
+                        ended.complete(null);
+                    }
+                });
         try {
             if (!within(timeout, ended)) {
                 return false;
@@ -99,12 +98,11 @@ record NodeStop(
         }
         CompletableFuture<Void> fenced = new CompletableFuture<>();
         AutoCloseable subscription =
-                source.subscribe(
-                        delta -> {
-                            if (!delta.after().isUp(nodeId)) {
-                                fenced.complete(null);
-                            }
-                        });
+                source.subscribe(delta -> {
+                    if (!delta.after().isUp(nodeId)) {
+                        fenced.complete(null);
+                    }
+                });
         try {
             within(FENCE_BOUND, fenced);
         } finally {

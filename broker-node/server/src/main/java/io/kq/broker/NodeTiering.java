@@ -99,27 +99,20 @@ record NodeTiering(Optional<NodeRemoteStorage> remote, Tiering tiering) {
                         .withMeters(RemoteMetrics.of(tiered))
                         .withHealth(report -> report.withRemote(current.get()));
         return remote.get().isReadOnly()
-                ? feature.withHealth(
-                        report ->
-                                report.withFindings(
-                                        List.of(RemoteFindings.readOnly(report.nodeId()))))
+                ? feature.withHealth(report ->
+                        report.withFindings(List.of(RemoteFindings.readOnly(report.nodeId()))))
                 : feature;
     }
 
     /** Empty without {@code remote.storage.url}. */
     Optional<TieredStorage> state(PartitionRegistry partitions) {
-        return remote.map(
-                opened ->
-                        new TieredStorage(
-                                opened.store(),
-                                opened.reads(),
-                                tiering::status,
-                                tiering::storeProblem,
-                                id ->
-                                        partitions
-                                                .logOf(id)
-                                                .map(PartitionLog::logStartOffset)
-                                                .orElse(-1L)));
+        return remote.map(opened ->
+                new TieredStorage(
+                        opened.store(),
+                        opened.reads(),
+                        tiering::status,
+                        tiering::storeProblem,
+                        id -> partitions.logOf(id).map(PartitionLog::logStartOffset).orElse(-1L)));
     }
 
     /** What this node checks topic configs against while it is the controller. */

@@ -86,11 +86,10 @@ record NodeTransactions(
         EventLoop loop = EventLoop.start("kq-orphaned-transactions", node.environment().faults());
         stop.add(Stage.LEAVE, "orphaned transactions", loop);
         CommitSearch search =
-                new CommitSearch(
-                        (nodeId, partitions, producers) ->
-                                nodeId == node.nodeId()
-                                        ? log.lastCommits().find(partitions, producers)
-                                        : remote.findCommits(nodeId, partitions, producers));
+                new CommitSearch((nodeId, partitions, producers) ->
+                        nodeId == node.nodeId()
+                                ? log.lastCommits().find(partitions, producers)
+                                : remote.findCommits(nodeId, partitions, producers));
         Optional<UploadedOutcomes> uploaded =
                 tiered.remote().map(configured -> tiered.tiering()::outcomeOf);
         new OrphanedTransactions(log, search, uploaded, loop).start();

@@ -105,13 +105,12 @@ record PlannedNode(Settings settings, Optional<ZooKeeperBroker> zooKeeperBroker)
         Settings settings = sources.resolve(lines, environment, input.overrides(), notes);
         List<String> onThisHost = new ArrayList<>(input.overrides());
         settings.all()
-                .forEach(
-                        (key, setting) -> {
-                            if (FILE_SETTING.matcher(key.name()).matches()
-                                    && setting.text().startsWith("/")) {
-                                onThisHost.add(key.name() + "=" + files.resolve(setting.text()));
-                            }
-                        });
+                .forEach((key, setting) -> {
+                    if (FILE_SETTING.matcher(key.name()).matches()
+                            && setting.text().startsWith("/")) {
+                        onThisHost.add(key.name() + "=" + files.resolve(setting.text()));
+                    }
+                });
         Host host = new Host("container", "container", false);
         FileCheck.requireFiles(
                 NodeConfig.from(sources.resolve(lines, environment, onThisHost), host), notes);
@@ -127,11 +126,10 @@ record PlannedNode(Settings settings, Optional<ZooKeeperBroker> zooKeeperBroker)
     List<String> lines() {
         return settings.all().entrySet().stream()
                 .filter(entry -> entry.getValue().origin() != Settings.Origin.DEFAULT)
-                .map(
-                        entry ->
-                                entry.getKey().name()
-                                        + "="
-                                        + PropertiesFile.escape(entry.getValue().text()))
+                .map(entry ->
+                        entry.getKey().name()
+                                + "="
+                                + PropertiesFile.escape(entry.getValue().text()))
                 .toList();
     }
 }

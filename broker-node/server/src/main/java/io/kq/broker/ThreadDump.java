@@ -16,18 +16,13 @@ final class ThreadDump {
     /** One log line for each distinct stack, so that the idle threads of a pool share one. */
     static List<String> lines(Map<Thread, StackTraceElement[]> threads) {
         Map<String, List<String>> namesByStack = new TreeMap<>();
-        threads.forEach(
-                (thread, stack) ->
-                        namesByStack
-                                .computeIfAbsent(text(stack), first -> new ArrayList<>())
-                                .add(thread.getName()));
+        threads.forEach((thread, stack) ->
+                namesByStack
+                        .computeIfAbsent(text(stack), first -> new ArrayList<>())
+                        .add(thread.getName()));
         return namesByStack.entrySet().stream()
-                .map(
-                        entry ->
-                                "threads="
-                                        + new TreeSet<>(entry.getValue())
-                                        + " stack="
-                                        + entry.getKey())
+                .map(entry ->
+                        "threads=" + new TreeSet<>(entry.getValue()) + " stack=" + entry.getKey())
                 .toList();
     }
 

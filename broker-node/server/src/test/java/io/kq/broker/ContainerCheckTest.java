@@ -98,12 +98,10 @@ class ContainerCheckTest {
             String text =
                     VARIABLES
                             .lines()
-                            .map(
-                                    line ->
-                                            line.replaceFirst(
-                                                    "(\\w+)=(.*)",
-                                                    spellings.get(
-                                                            random.nextInt(spellings.size()))))
+                            .map(line ->
+                                    line.replaceFirst(
+                                            "(\\w+)=(.*)",
+                                            spellings.get(random.nextInt(spellings.size()))))
                             .collect(Collectors.joining("\n"));
             assertThat(check(text)).as(text).isEqualTo(alone);
             write("kafka.env", text.replace(" - ", ""));

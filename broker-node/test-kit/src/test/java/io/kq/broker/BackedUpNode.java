@@ -246,14 +246,13 @@ final class BackedUpNode implements AutoCloseable {
                     "the consumer reaches offset " + end,
                     () -> {
                         consumer.poll(Duration.ofMillis(50))
-                                .forEach(
-                                        one ->
-                                                records.add(
-                                                        one.offset()
-                                                                + " "
-                                                                + one.key()
-                                                                + "="
-                                                                + one.value()));
+                                .forEach(one ->
+                                        records.add(
+                                                one.offset()
+                                                        + " "
+                                                        + one.key()
+                                                        + "="
+                                                        + one.value()));
                         return consumer.position(partition) >= end;
                     });
         }

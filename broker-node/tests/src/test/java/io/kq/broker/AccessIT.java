@@ -199,10 +199,9 @@ class AccessIT {
                 right.type() == ResourceType.GROUP && CONFIGS.contains(right.operation());
         return (right.type() == ResourceType.CLUSTER || groupConfigs)
                 && rights.stream()
-                        .anyMatch(
-                                other ->
-                                        other.type() == ResourceType.TOPIC
-                                                || other.type() == ResourceType.SUBJECT);
+                        .anyMatch(other ->
+                                other.type() == ResourceType.TOPIC
+                                        || other.type() == ResourceType.SUBJECT);
     }
 
     private static String without(Right missing, String method) {

@@ -178,18 +178,14 @@ class AclServiceIT {
                         List.of(
                                 refusal(() -> acls().createAcls(half)),
                                 refusal(() -> acls().createAcls(creation(vague))),
-                                refusal(
-                                        () ->
-                                                acls().deleteAcls(
-                                                                DeleteAclsRequest
-                                                                        .getDefaultInstance())),
+                                refusal(() ->
+                                        acls().deleteAcls(DeleteAclsRequest.getDefaultInstance())),
                                 refusal(() -> acls().listAcls(list.setPageSize(-1).build())),
-                                refusal(
-                                        () ->
-                                                acls().listAcls(
-                                                                list.clearPageSize()
-                                                                        .setPageToken("MTp0MQ")
-                                                                        .build()))))
+                                refusal(() ->
+                                        acls().listAcls(
+                                                        list.clearPageSize()
+                                                                .setPageToken("MTp0MQ")
+                                                                .build()))))
                 .extracting(RejectedException::code)
                 .containsOnly(ErrorCode.INVALID_ARGUMENT);
         assertThat(acls().listAcls(ListAclsRequest.getDefaultInstance()).getAclsCount()).isZero();

@@ -132,13 +132,12 @@ class AdministrationIT {
         assertThat(grown.getPartitions(4).getLeaderId()).isZero();
         assertThat(topics().createPartitions(request).getTopic()).isEqualTo(grown);
         assertThat(
-                        refused(
-                                () ->
-                                        topics().createPartitions(
-                                                        trial.toBuilder()
-                                                                .clearRequestId()
-                                                                .setPartitionCount(4)
-                                                                .build())))
+                        refused(() ->
+                                topics().createPartitions(
+                                                trial.toBuilder()
+                                                        .clearRequestId()
+                                                        .setPartitionCount(4)
+                                                        .build())))
                 .isEqualTo(ErrorCode.INVALID_PARTITIONS);
     }
 
@@ -214,26 +213,22 @@ class AdministrationIT {
         assertThat(refused(() -> change(broker, "log.segment.byte")))
                 .isEqualTo(ErrorCode.UNKNOWN_CONFIG);
         assertThat(
-                        refused(
-                                () ->
-                                        entry(
-                                                resource(
-                                                        ConfigResourceType
-                                                                .CONFIG_RESOURCE_TYPE_BROKER,
-                                                        "9"),
-                                                "x")))
+                        refused(() ->
+                                entry(
+                                        resource(
+                                                ConfigResourceType.CONFIG_RESOURCE_TYPE_BROKER,
+                                                "9"),
+                                        "x")))
                 .isEqualTo(ErrorCode.BROKER_NOT_FOUND);
         assertThat(refused(() -> entry(ConfigResource.getDefaultInstance(), "x")))
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(
-                        refused(
-                                () ->
-                                        entry(
-                                                resource(
-                                                        ConfigResourceType
-                                                                .CONFIG_RESOURCE_TYPE_TOPIC,
-                                                        "none"),
-                                                "x")))
+                        refused(() ->
+                                entry(
+                                        resource(
+                                                ConfigResourceType.CONFIG_RESOURCE_TYPE_TOPIC,
+                                                "none"),
+                                        "x")))
                 .isEqualTo(ErrorCode.TOPIC_NOT_FOUND);
     }
 
@@ -266,11 +261,9 @@ class AdministrationIT {
         assertThat(answer.getResults(0).getLeaderId()).isZero();
         assertThat(answer.getResults(1).getError().getReason()).isEqualTo("PARTITION_NOT_FOUND");
         assertThat(
-                        refused(
-                                () ->
-                                        partitions()
-                                                .electLeaders(
-                                                        ElectLeadersRequest.getDefaultInstance())))
+                        refused(() ->
+                                partitions()
+                                        .electLeaders(ElectLeadersRequest.getDefaultInstance())))
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
     }
 
@@ -286,13 +279,12 @@ class AdministrationIT {
         assertThat(refused(() -> reassign(there.toBuilder().addReplicaIds(7).build())))
                 .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         assertThat(
-                        refused(
-                                () ->
-                                        reassign(
-                                                there.toBuilder()
-                                                        .clearReplicaIds()
-                                                        .setCancel(true)
-                                                        .build())))
+                        refused(() ->
+                                reassign(
+                                        there.toBuilder()
+                                                .clearReplicaIds()
+                                                .setCancel(true)
+                                                .build())))
                 .isEqualTo(ErrorCode.NO_REASSIGNMENT_IN_PROGRESS);
         assertThat(refused(() -> reassign(there.toBuilder().setCancel(true).build())))
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
@@ -313,13 +305,12 @@ class AdministrationIT {
         assertThat(refused(() -> planned(-1))).isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(planned(1)).isZero();
         assertThat(
-                        refused(
-                                () ->
-                                        partitions()
-                                                .planReassignments(
-                                                        PlanReassignmentsRequest.newBuilder()
-                                                                .addExcludedBrokerIds(0)
-                                                                .build())))
+                        refused(() ->
+                                partitions()
+                                        .planReassignments(
+                                                PlanReassignmentsRequest.newBuilder()
+                                                        .addExcludedBrokerIds(0)
+                                                        .build())))
                 .isEqualTo(ErrorCode.INSUFFICIENT_BROKERS);
     }
 
@@ -412,21 +403,18 @@ class AdministrationIT {
         cluster().resumeBroker(ResumeBrokerRequest.getDefaultInstance());
         assertThat(state()).isEqualTo(BrokerState.BROKER_STATE_UP);
         assertThat(
-                        refused(
-                                () ->
-                                        cluster()
-                                                .unregisterBroker(
-                                                        UnregisterBrokerRequest
-                                                                .getDefaultInstance())))
+                        refused(() ->
+                                cluster()
+                                        .unregisterBroker(
+                                                UnregisterBrokerRequest.getDefaultInstance())))
                 .isEqualTo(ErrorCode.BROKER_IN_USE);
         assertThat(
-                        refused(
-                                () ->
-                                        cluster()
-                                                .drainBroker(
-                                                        DrainBrokerRequest.newBuilder()
-                                                                .setBrokerId(9)
-                                                                .build())))
+                        refused(() ->
+                                cluster()
+                                        .drainBroker(
+                                                DrainBrokerRequest.newBuilder()
+                                                        .setBrokerId(9)
+                                                        .build())))
                 .isEqualTo(ErrorCode.BROKER_NOT_FOUND);
     }
 

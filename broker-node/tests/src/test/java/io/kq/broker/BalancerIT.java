@@ -101,10 +101,8 @@ class BalancerIT {
 
             eventually("its replicas are replaced", () -> replicasOn(2) == 0);
             assertThat(partitions(TOPIC))
-                    .allSatisfy(
-                            partition ->
-                                    assertThat(partition.getIsrIdsList())
-                                            .containsExactlyInAnyOrder(0, 1));
+                    .allSatisfy(partition ->
+                            assertThat(partition.getIsrIdsList()).containsExactlyInAnyOrder(0, 1));
             produce();
             assertThat(
                             balancer(second)

@@ -135,9 +135,8 @@ class BucketRestoreIT {
                     "the restored cluster uploads records and backups",
                     () ->
                             newestBackup(first)
-                                    .filter(
-                                            backup ->
-                                                    ends(backup).equals(List.of(END + 2, END + 1)))
+                                    .filter(backup ->
+                                            ends(backup).equals(List.of(END + 2, END + 1)))
                                     .isPresent());
             assertThat(markerAtEnd(COMMITS).map(TransactionMarker::commit)).contains(true);
             assertThat(markerAtEnd(ABORTS).map(TransactionMarker::commit)).contains(false);
@@ -215,10 +214,9 @@ class BucketRestoreIT {
                 "a backup has these offsets, and the store all records before it",
                 () ->
                         newestBackup(node)
-                                .filter(
-                                        backup ->
-                                                backup.takenAtMillis() > committedMillis
-                                                        && Coverage.isCovered(backup, backup))
+                                .filter(backup ->
+                                        backup.takenAtMillis() > committedMillis
+                                                && Coverage.isCovered(backup, backup))
                                 .isPresent());
         endTransactionsAfterAnOpenOne();
         // It follows records that are never uploaded, so the restore must undo it.
@@ -251,12 +249,9 @@ class BucketRestoreIT {
                         .anyMatch(at -> at.offset() == 15)
                 && backup.groups().stream()
                         .flatMap(group -> group.shareOffsets().stream())
-                        .anyMatch(
-                                offsets ->
-                                        offsets.values().stream()
-                                                        .filter(at -> at.offset() > 0)
-                                                        .count()
-                                                == 2);
+                        .anyMatch(offsets ->
+                                offsets.values().stream().filter(at -> at.offset() > 0).count()
+                                        == 2);
     }
 
     private static List<Long> ends(ClusterBackup backup) {
@@ -387,18 +382,17 @@ class BucketRestoreIT {
                     Duration.ofMinutes(1),
                     () -> {
                         consumer.poll(Duration.ofMillis(100))
-                                .forEach(
-                                        one ->
-                                                records.add(
-                                                        one.partition()
-                                                                + " "
-                                                                + one.offset()
-                                                                + " "
-                                                                + one.timestamp()
-                                                                + " "
-                                                                + one.leaderEpoch()
-                                                                + " "
-                                                                + one.value()));
+                                .forEach(one ->
+                                        records.add(
+                                                one.partition()
+                                                        + " "
+                                                        + one.offset()
+                                                        + " "
+                                                        + one.timestamp()
+                                                        + " "
+                                                        + one.leaderEpoch()
+                                                        + " "
+                                                        + one.value()));
                         return both.stream()
                                 .allMatch(partition -> consumer.position(partition) >= endOffset);
                     });

@@ -156,16 +156,12 @@ class ConsoleIT {
                                 .contains(
                                         "\"baseOffset\":\"0\",\"logStartOffset\":\"0\",\"duplicate\":false}"));
         Map.of("reader", "read", "other", "orders")
-                .forEach(
-                        (group, topic) -> {
-                            String offsets =
-                                    "{\"offsets\":[{\"topic\":\"" + topic + "\",\"offset\":1}]}";
-                            eventually(
-                                    "committed",
-                                    () ->
-                                            post("groups/" + group + "/offsets", offsets)
-                                                    .equals("{}"));
-                        });
+                .forEach((group, topic) -> {
+                    String offsets = "{\"offsets\":[{\"topic\":\"" + topic + "\",\"offset\":1}]}";
+                    eventually(
+                            "committed",
+                            () -> post("groups/" + group + "/offsets", offsets).equals("{}"));
+                });
 
         String row = "\"committedOffset\":\"1\",\"endOffset\":\"3\",\"lag\":\"2\"";
         assertThat(get("groups/reader/lag")).contains(row);

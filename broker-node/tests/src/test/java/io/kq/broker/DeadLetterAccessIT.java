@@ -149,12 +149,11 @@ class DeadLetterAccessIT {
                     "a copy for the new author",
                     () ->
                             reader.listDeadLetters(LIST).getDeadLettersList().stream()
-                                    .anyMatch(
-                                            letter ->
-                                                    letter.getOriginal()
-                                                            .getValue()
-                                                            .toStringUtf8()
-                                                            .equals("third")));
+                                    .anyMatch(letter ->
+                                            letter.getOriginal()
+                                                    .getValue()
+                                                    .toStringUtf8()
+                                                    .equals("third")));
         }
     }
 
@@ -229,11 +228,10 @@ class DeadLetterAccessIT {
                         DeadLetterHeaders.TOPIC, source,
                         DeadLetterHeaders.PARTITION, "0",
                         DeadLetterHeaders.OFFSET, "0")
-                .forEach(
-                        (key, value) ->
-                                letter.addHeadersBuilder()
-                                        .setKey(key)
-                                        .setValue(ByteString.copyFromUtf8(value)));
+                .forEach((key, value) ->
+                        letter.addHeadersBuilder()
+                                .setKey(key)
+                                .setValue(ByteString.copyFromUtf8(value)));
         return letter;
     }
 

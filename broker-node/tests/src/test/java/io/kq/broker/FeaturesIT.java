@@ -65,10 +65,9 @@ class FeaturesIT {
             case CONSOLE -> isFound("/api/v1/topics", "orders");
             case BACKUP -> isImplemented(node::points);
             case MIRROR ->
-                    isImplemented(
-                            () ->
-                                    MirrorServiceGrpc.newBlockingStub(node.channel())
-                                            .listMirrors(ListMirrorsRequest.getDefaultInstance()));
+                    isImplemented(() ->
+                            MirrorServiceGrpc.newBlockingStub(node.channel())
+                                    .listMirrors(ListMirrorsRequest.getDefaultInstance()));
         };
     }
 

@@ -387,13 +387,12 @@ class GroupServiceIT {
         assertThat(refused(() -> set("outside", offset("t", 0, -2))).code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(
-                        refused(
-                                        () ->
-                                                set(
-                                                        "outside",
-                                                        offset("t", 0, 2).toBuilder()
-                                                                .setMetadata("x".repeat(5000))
-                                                                .build()))
+                        refused(() ->
+                                        set(
+                                                "outside",
+                                                offset("t", 0, 2).toBuilder()
+                                                        .setMetadata("x".repeat(5000))
+                                                        .build()))
                                 .code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
         assertThat(
@@ -456,12 +455,11 @@ class GroupServiceIT {
         assertThat(names).hasSize(10_000).doesNotHaveDuplicates().isSorted();
         assertThat(offsets("many-09999").get(0).getOffset()).isEqualTo(9999);
         assertThat(
-                        refused(
-                                        () ->
-                                                groups().listGroups(
-                                                                ListGroupsRequest.newBuilder()
-                                                                        .setPageToken("?")
-                                                                        .build()))
+                        refused(() ->
+                                        groups().listGroups(
+                                                        ListGroupsRequest.newBuilder()
+                                                                .setPageToken("?")
+                                                                .build()))
                                 .code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
     }

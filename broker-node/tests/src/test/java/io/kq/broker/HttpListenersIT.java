@@ -63,12 +63,11 @@ class HttpListenersIT {
                                     client.post(
                                             "/subjects/s/versions",
                                             RestClient.schema("JSON", "{}"))))
-                    .allSatisfy(
-                            response -> {
-                                assertThat(response.status()).isEqualTo(503);
-                                assertThat(response.error()).isEqualTo(503);
-                                assertThat(response.body()).contains(state);
-                            });
+                    .allSatisfy(response -> {
+                        assertThat(response.status()).isEqualTo(503);
+                        assertThat(response.error()).isEqualTo(503);
+                        assertThat(response.body()).contains(state);
+                    });
         }
         for (String path : List.of("/api/v1/topics", "/api/v1/watch?call=health", "/")) {
             assertThat(admin.get(path).status()).isEqualTo(503);

@@ -189,10 +189,8 @@ class LiveSettingsIT {
                     assertThat(topics().createTopic(request.setName(topic).build()).getCreated())
                             .isTrue();
                     set(rule, value);
-                    assertThatThrownBy(
-                                    () ->
-                                            topics().createTopic(
-                                                            request.setName(topic + "-2").build()))
+                    assertThatThrownBy(() ->
+                                    topics().createTopic(request.setName(topic + "-2").build()))
                             .hasMessageContaining(rule.name());
                 });
     }
@@ -259,11 +257,10 @@ class LiveSettingsIT {
         AlterConfigsRequest.Builder request =
                 AlterConfigsRequest.newBuilder()
                         .setResource(ConfigResource.newBuilder().setType(type).setName(name));
-        changes.forEach(
-                (config, value) -> {
-                    ConfigChange.Builder change = ConfigChange.newBuilder().setName(config);
-                    request.addChanges(value.isEmpty() ? change : change.setValue(value));
-                });
+        changes.forEach((config, value) -> {
+            ConfigChange.Builder change = ConfigChange.newBuilder().setName(config);
+            request.addChanges(value.isEmpty() ? change : change.setValue(value));
+        });
         assertThat(
                         soon(ConfigServiceGrpc.newBlockingStub(node.channel()))
                                 .alterConfigs(request.build())

@@ -94,10 +94,9 @@ class MetricsIT {
                     .anyMatch(line -> line.matches("kq_log_directory_free_bytes\\{.*} [1-9].*"))
                     .anyMatch(
                             line -> line.matches("kq_metadata_fsync_p99_seconds [0-9.E-]*[1-9].*"))
-                    .anyMatch(
-                            line ->
-                                    line.startsWith("kq_request_duration_seconds_count")
-                                            && line.contains("CreateTopic"));
+                    .anyMatch(line ->
+                            line.startsWith("kq_request_duration_seconds_count")
+                                    && line.contains("CreateTopic"));
             assertThat(node.faults()).isEmpty();
         }
     }
@@ -121,11 +120,10 @@ class MetricsIT {
                         List<String> lines = metrics();
                         return lines.contains("kq_share_backlog_records" + labels + "2.0")
                                 && lines.stream()
-                                        .anyMatch(
-                                                line ->
-                                                        line.matches(
-                                                                "kq_share_oldest_record_age_seconds.*"
-                                                                    + " [1-9]\\d{0,2}\\.0"));
+                                        .anyMatch(line ->
+                                                line.matches(
+                                                        "kq_share_oldest_record_age_seconds.*"
+                                                                + " [1-9]\\d{0,2}\\.0"));
                     });
 
             assertThat(ShippedQueries.problems(String.join("\n", metrics()) + "\n")).isEmpty();

@@ -100,12 +100,11 @@ class NodeIT {
         assertThat(topic.getTopicId().size()).isEqualTo(16);
         assertThat(topic.getPartitionsList())
                 .hasSize(3)
-                .allSatisfy(
-                        partition -> {
-                            assertThat(partition.getLeaderId()).isZero();
-                            assertThat(partition.getIsrIdsList()).containsExactly(0);
-                            assertThat(partition.getOfflineIdsList()).isEmpty();
-                        });
+                .allSatisfy(partition -> {
+                    assertThat(partition.getLeaderId()).isZero();
+                    assertThat(partition.getIsrIdsList()).containsExactly(0);
+                    assertThat(partition.getOfflineIdsList()).isEmpty();
+                });
     }
 
     @Test
@@ -146,12 +145,11 @@ class NodeIT {
         assertThat(validated.getTopic().getPartitionsCount()).isEqualTo(2);
         assertThat(validated.getWarnings(0)).contains("could collide");
         assertThat(
-                        rejection(
-                                        () ->
-                                                topics().getTopic(
-                                                                GetTopicRequest.newBuilder()
-                                                                        .setName("only_checked")
-                                                                        .build()))
+                        rejection(() ->
+                                        topics().getTopic(
+                                                        GetTopicRequest.newBuilder()
+                                                                .setName("only_checked")
+                                                                .build()))
                                 .code())
                 .isEqualTo(ErrorCode.TOPIC_NOT_FOUND);
     }
@@ -160,12 +158,11 @@ class NodeIT {
     void misspeltTopicComesWithWhatWasMeant() {
         topics().createTopic(create("first-topic", 1));
         RejectedException refusal =
-                rejection(
-                        () ->
-                                topics().getTopic(
-                                                GetTopicRequest.newBuilder()
-                                                        .setName("frist-topic")
-                                                        .build()));
+                rejection(() ->
+                        topics().getTopic(
+                                        GetTopicRequest.newBuilder()
+                                                .setName("frist-topic")
+                                                .build()));
         assertThat(refusal.metadata()).containsEntry("suggestion", "first-topic");
         assertThat(refusal.definite()).isTrue();
     }
@@ -222,12 +219,11 @@ class NodeIT {
                 .contains("page-a", "page-b", "page-c")
                 .isSorted();
         assertThat(
-                        rejection(
-                                        () ->
-                                                topics().listTopics(
-                                                                request.toBuilder()
-                                                                        .setPageToken("???")
-                                                                        .build()))
+                        rejection(() ->
+                                        topics().listTopics(
+                                                        request.toBuilder()
+                                                                .setPageToken("???")
+                                                                .build()))
                                 .code())
                 .isEqualTo(ErrorCode.INVALID_ARGUMENT);
     }

@@ -75,11 +75,10 @@ record PublicMethod(MethodDescriptor<DynamicMessage, DynamicMessage> method, Mes
         /** Whether who called was the reason of a refusal. */
         boolean isDenied() {
             return refusals.stream()
-                    .anyMatch(
-                            refusal ->
-                                    refusal.code() == ErrorCode.PERMISSION_DENIED
-                                            || refusal.code() == ErrorCode.UNAUTHENTICATED
-                                            || refusal.metadata().containsKey("principal"));
+                    .anyMatch(refusal ->
+                            refusal.code() == ErrorCode.PERMISSION_DENIED
+                                    || refusal.code() == ErrorCode.UNAUTHENTICATED
+                                    || refusal.metadata().containsKey("principal"));
         }
     }
 

@@ -233,11 +233,10 @@ class QuotaIT {
         eventually("all are there", () -> recordCount() - before == 20);
         assertThat(answers)
                 .isNotEmpty()
-                .allSatisfy(
-                        answer -> {
-                            assertThat(answer.getResultsCount()).isZero();
-                            assertThat(answer.getThrottleTimeMs()).isPositive();
-                        });
+                .allSatisfy(answer -> {
+                    assertThat(answer.getResultsCount()).isZero();
+                    assertThat(answer.getThrottleTimeMs()).isPositive();
+                });
     }
 
     @Test

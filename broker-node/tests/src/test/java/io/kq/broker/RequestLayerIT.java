@@ -99,10 +99,8 @@ class RequestLayerIT {
         return requests.groups()
                 .offsets()
                 .fetch(as("root"), GROUP, List.of())
-                .handle(
-                        (offsets, failure) ->
-                                RejectionCodec.fromThrowable(failure).code()
-                                        != ErrorCode.NOT_COORDINATOR)
+                .handle((offsets, failure) ->
+                        RejectionCodec.fromThrowable(failure).code() != ErrorCode.NOT_COORDINATOR)
                 .join();
     }
 

@@ -88,10 +88,8 @@ class ScrubIT {
                 "all replicas are in sync",
                 () ->
                         admin.describeTopics(List.of("t")).allTopicNames().get().values().stream()
-                                .allMatch(
-                                        topic ->
-                                                topic.partitions().get(0).isr().size()
-                                                        == NODES.size()));
+                                .allMatch(topic ->
+                                        topic.partitions().get(0).isr().size() == NODES.size()));
     }
 
     private Path segment(int node, Uuid topic) {

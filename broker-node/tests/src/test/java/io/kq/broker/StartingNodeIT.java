@@ -236,12 +236,8 @@ class StartingNodeIT {
 
     private String describe(Channel caller, String topic) {
         GetTopicRequest request = GetTopicRequest.newBuilder().setName(topic).build();
-        return grpc(
-                () ->
-                        TopicServiceGrpc.newBlockingStub(caller)
-                                .getTopic(request)
-                                .getTopic()
-                                .getName());
+        return grpc(() ->
+                TopicServiceGrpc.newBlockingStub(caller).getTopic(request).getTopic().getName());
     }
 
     private int metadataTopics(String topic) {

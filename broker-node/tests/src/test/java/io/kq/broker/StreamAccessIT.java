@@ -141,11 +141,10 @@ class StreamAccessIT {
         write();
         eventually("an end", () -> heard.messages.size() > before);
         assertThat(heard.messages.get(before).getData(0))
-                .satisfies(
-                        data -> {
-                            assertThat(data.getError().getReason()).isEqualTo("PERMISSION_DENIED");
-                            assertThat(data.getPlain().getRecordsCount()).isZero();
-                        });
+                .satisfies(data -> {
+                    assertThat(data.getError().getReason()).isEqualTo("PERMISSION_DENIED");
+                    assertThat(data.getPlain().getRecordsCount()).isZero();
+                });
         reader.onCompleted();
     }
 

@@ -349,11 +349,9 @@ class TieringIT {
     private static Map<ConfigResource, Collection<AlterConfigOp>> setting(
             ConfigResource resource, Map<String, String> configs) {
         List<AlterConfigOp> changes = new ArrayList<>();
-        configs.forEach(
-                (key, value) ->
-                        changes.add(
-                                new AlterConfigOp(
-                                        new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
+        configs.forEach((key, value) ->
+                changes.add(
+                        new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET)));
         return Map.of(resource, changes);
     }
 

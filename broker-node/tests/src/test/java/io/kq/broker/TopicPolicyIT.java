@@ -155,10 +155,9 @@ class TopicPolicyIT {
                 .addReplicaIds(0)
                 .getPartitionBuilder()
                 .setTopic("app.later");
-        assertThatThrownBy(
-                        () ->
-                                PartitionServiceGrpc.newBlockingStub(cluster.channel(1))
-                                        .alterReplicaAssignments(shrink.build()))
+        assertThatThrownBy(() ->
+                        PartitionServiceGrpc.newBlockingStub(cluster.channel(1))
+                                .alterReplicaAssignments(shrink.build()))
                 .hasMessageContaining(REPLICAS);
     }
 
@@ -250,10 +249,8 @@ class TopicPolicyIT {
                 CreateTopicRequest.newBuilder().setName("app.defaults").build();
 
         // Clients that do not know the reason take it from this status.
-        assertThatThrownBy(
-                        () ->
-                                TopicServiceGrpc.newBlockingStub(cluster.channel(0))
-                                        .createTopic(request))
+        assertThatThrownBy(() ->
+                        TopicServiceGrpc.newBlockingStub(cluster.channel(0)).createTopic(request))
                 .isInstanceOfSatisfying(
                         StatusRuntimeException.class,
                         e ->

@@ -82,14 +82,13 @@ final class AclAddition {
         List<String> topics = session.await(session.admin().listTopicNames(true));
         for (String name : named) {
             Suggestion.nearest(name, topics)
-                    .ifPresent(
-                            near ->
-                                    session.notice(
-                                            "WARNING: Topic '"
-                                                    + name
-                                                    + "' does not exist; did you mean '"
-                                                    + near
-                                                    + "'?"));
+                    .ifPresent(near ->
+                            session.notice(
+                                    "WARNING: Topic '"
+                                            + name
+                                            + "' does not exist; did you mean '"
+                                            + near
+                                            + "'?"));
         }
     }
 }

@@ -43,12 +43,11 @@ final class AclPrinter {
             case WIDE, NAME -> table(bindings).print(terminal);
             case TABLE ->
                     byResource(bindings)
-                            .forEach(
-                                    (resource, entries) -> {
-                                        terminal.println(heading + " `" + resource + "`:" + blank);
-                                        terminal.println(blank + String.join("\n", entries));
-                                        terminal.println("");
-                                    });
+                            .forEach((resource, entries) -> {
+                                terminal.println(heading + " `" + resource + "`:" + blank);
+                                terminal.println(blank + String.join("\n", entries));
+                                terminal.println("");
+                            });
         }
     }
 

@@ -53,12 +53,11 @@ final class AclRemoval {
                 AclPrinter.byResource(meant.subList(0, Math.min(meant.size(), SHOWN_MAX)))
                         .entrySet()
                         .stream()
-                        .map(
-                                resource ->
-                                        String.join("\n", resource.getValue())
-                                                + "\n from resource `"
-                                                + resource.getKey()
-                                                + "`")
+                        .map(resource ->
+                                String.join("\n", resource.getValue())
+                                        + "\n from resource `"
+                                        + resource.getKey()
+                                        + "`")
                         .collect(Collectors.joining("\n"));
         String more =
                 meant.size() > SHOWN_MAX ? "\n and " + (meant.size() - SHOWN_MAX) + " more" : "";
@@ -70,16 +69,15 @@ final class AclRemoval {
         List<AclFilter> wider =
                 filters.stream()
                         .filter(filter -> filter.operation().isPresent())
-                        .map(
-                                filter ->
-                                        new AclFilter(
-                                                filter.type(),
-                                                filter.name(),
-                                                filter.names(),
-                                                filter.principal(),
-                                                Optional.empty(),
-                                                filter.permission(),
-                                                filter.host()))
+                        .map(filter ->
+                                new AclFilter(
+                                        filter.type(),
+                                        filter.name(),
+                                        filter.names(),
+                                        filter.principal(),
+                                        Optional.empty(),
+                                        filter.permission(),
+                                        filter.host()))
                         .distinct()
                         .toList();
         if (wider.isEmpty()) {

@@ -17,8 +17,8 @@ import io.kq.protocol.acl.NameFilter;
 import io.kq.protocol.acl.PatternType;
 import io.kq.protocol.acl.Principal;
 import io.kq.protocol.acl.ResourceType;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -79,10 +79,9 @@ final class AclSelection {
                         party.permission(),
                         party.host());
         binding.problem()
-                .ifPresent(
-                        problem -> {
-                            throw CommandFailure.usage(problem);
-                        });
+                .ifPresent(problem -> {
+                    throw CommandFailure.usage(problem);
+                });
         return binding;
     }
 
@@ -217,11 +216,10 @@ final class AclSelection {
     private List<AclFilter> withParties(AclFilter filter, List<Party> parties) {
         if (!parties.isEmpty()) {
             return parties.stream()
-                    .map(
-                            party ->
-                                    filter.with(party.principal())
-                                            .with(party.permission())
-                                            .withHost(party.host()))
+                    .map(party ->
+                            filter.with(party.principal())
+                                    .with(party.permission())
+                                    .withHost(party.host()))
                     .toList();
         }
         AclFilter meant = acls.hasRole() ? filter.with(AclPermission.ALLOW) : filter;

@@ -115,20 +115,16 @@ record BalancePrinter(Session session) {
         TextTable table = new TextTable("BROKER", "REPLICAS", "LEADERS", "LOG-SIZE");
         brokers.stream()
                 .sorted(
-                        Comparator.comparingInt(
-                                broker ->
-                                        -Math.abs(
-                                                broker.after().replicas()
-                                                        - broker.before().replicas())))
+                        Comparator.comparingInt(broker ->
+                                -Math.abs(broker.after().replicas() - broker.before().replicas())))
                 .limit(limit)
                 .sorted(Comparator.comparingInt(BrokerLoad::brokerId))
-                .forEach(
-                        broker ->
-                                table.row(
-                                        Integer.toString(broker.brokerId()),
-                                        change(broker, load -> Integer.toString(load.replicas())),
-                                        change(broker, load -> Integer.toString(load.leaders())),
-                                        change(broker, load -> Quantity.bytes(load.bytes()))));
+                .forEach(broker ->
+                        table.row(
+                                Integer.toString(broker.brokerId()),
+                                change(broker, load -> Integer.toString(load.replicas())),
+                                change(broker, load -> Integer.toString(load.leaders())),
+                                change(broker, load -> Quantity.bytes(load.bytes()))));
         println("");
         table.print(session.terminal());
         if (brokers.size() > limit) {

@@ -147,12 +147,11 @@ public final class ClusterBalanceCommand implements Callable<Integer> {
                         actions.resume,
                         Action.CANCEL,
                         actions.cancel)
-                .forEach(
-                        (action, given) -> {
-                            if (given) {
-                                chosen.add(BalanceCommand.of(action));
-                            }
-                        });
+                .forEach((action, given) -> {
+                    if (given) {
+                        chosen.add(BalanceCommand.of(action));
+                    }
+                });
         if (actions.automatic != null) {
             chosen.add(BalanceCommand.of(automatic(actions.automatic)));
         }

@@ -44,12 +44,11 @@ final class RunWatch {
      */
     Optional<BalanceStatus> await() {
         terminal.interrupts()
-                .onInterrupt(
-                        () ->
-                                session.notice(
-                                        (drawsBar ? "\n" : "")
-                                                + "Stopped waiting. The run continues (see kq"
-                                                + " cluster balance)."));
+                .onInterrupt(() ->
+                        session.notice(
+                                (drawsBar ? "\n" : "")
+                                        + "Stopped waiting. The run continues (see kq"
+                                        + " cluster balance)."));
         long answeredNanos = terminal.clock().nanoTime();
         try {
             while (!terminal.interrupts().requested()) {

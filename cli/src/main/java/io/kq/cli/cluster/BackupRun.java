@@ -48,10 +48,8 @@ final class BackupRun {
         }
         boolean hasSchemas =
                 metadata.topics().stream()
-                        .anyMatch(
-                                topic ->
-                                        topic.internal()
-                                                && topic.name().equals(RegistryRecord.TOPIC));
+                        .anyMatch(topic ->
+                                topic.internal() && topic.name().equals(RegistryRecord.TOPIC));
         return metadata.withGroups(groups)
                 .withSchemas(
                         hasSchemas ? session.await(session.admin().schemas().export()) : List.of());
@@ -86,15 +84,14 @@ final class BackupRun {
             throw gone;
         }
         Map<TopicIdPartition, ShareOffset> offsets = new HashMap<>();
-        positions.forEach(
-                (partition, position) -> {
-                    UUID topicId = ids.get(partition.topic());
-                    if (topicId != null) {
-                        offsets.put(
-                                new TopicIdPartition(topicId, partition.partition()),
-                                ShareOffset.of(position));
-                    }
-                });
+        positions.forEach((partition, position) -> {
+            UUID topicId = ids.get(partition.topic());
+            if (topicId != null) {
+                offsets.put(
+                        new TopicIdPartition(topicId, partition.partition()),
+                        ShareOffset.of(position));
+            }
+        });
         groups.add(Group.share(id, offsets));
     }
 
@@ -102,20 +99,19 @@ final class BackupRun {
             GroupDescription group, Map<String, UUID> ids) {
         Map<TopicIdPartition, Offset> offsets = new HashMap<>();
         group.offsets()
-                .forEach(
-                        (partition, at) -> {
-                            UUID id = ids.get(partition.topic());
-                            if (id != null) {
-                                offsets.put(
-                                        new TopicIdPartition(id, partition.partition()),
-                                        new Offset(
-                                                at.offset(),
-                                                at.leaderEpoch().orElse(-1),
-                                                at.metadata(),
-                                                at.committedAt().toEpochMilli(),
-                                                at.author()));
-                            }
-                        });
+                .forEach((partition, at) -> {
+                    UUID id = ids.get(partition.topic());
+                    if (id != null) {
+                        offsets.put(
+                                new TopicIdPartition(id, partition.partition()),
+                                new Offset(
+                                        at.offset(),
+                                        at.leaderEpoch().orElse(-1),
+                                        at.metadata(),
+                                        at.committedAt().toEpochMilli(),
+                                        at.author()));
+                    }
+                });
         return offsets;
     }
 }

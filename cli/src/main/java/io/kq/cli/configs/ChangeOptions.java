@@ -51,11 +51,10 @@ final class ChangeOptions {
     Map<String, Optional<String>> all() {
         Map<String, Optional<String>> changes = new TreeMap<>();
         fromFile()
-                .forEach(
-                        (k, v) ->
-                                changes.put(
-                                        isScram(k) ? k.toUpperCase(Locale.ROOT) : k,
-                                        Optional.of(v.strip())));
+                .forEach((k, v) ->
+                        changes.put(
+                                isScram(k) ? k.toUpperCase(Locale.ROOT) : k,
+                                Optional.of(v.strip())));
         for (String list : added) {
             KafkaProperties.parse("--add-config", pairs(list))
                     .forEach((k, v) -> changes.put(k, Optional.of(withoutBrackets(v))));

@@ -30,10 +30,8 @@ final class ConfigAlteration {
         Map<String, Optional<String>> changes = new TreeMap<>();
         boolean kafkaNames = session.isKafkaTool() && resource.type() == ConfigResource.Type.BROKER;
         options.all()
-                .forEach(
-                        (name, value) ->
-                                changes.put(
-                                        kafkaNames ? KafkaSettingNames.toKq(name) : name, value));
+                .forEach((name, value) ->
+                        changes.put(kafkaNames ? KafkaSettingNames.toKq(name) : name, value));
         List<String> warnings;
         try {
             if (session.isKafkaTool() && resource.type() == ConfigResource.Type.TOPIC) {

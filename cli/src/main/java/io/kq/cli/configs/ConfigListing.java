@@ -38,11 +38,10 @@ final class ConfigListing {
 
     /** Brokers by number, topics by name. */
     private static final Comparator<ConfigResource> ORDER =
-            Comparator.<ConfigResource>comparingInt(
-                            r ->
-                                    r.type() == ConfigResource.Type.BROKER && !r.name().isEmpty()
-                                            ? Integer.parseInt(r.name())
-                                            : 0)
+            Comparator.<ConfigResource>comparingInt(r ->
+                            r.type() == ConfigResource.Type.BROKER && !r.name().isEmpty()
+                                    ? Integer.parseInt(r.name())
+                                    : 0)
                     .thenComparing(ConfigResource::name);
 
     private final Session session;
@@ -64,10 +63,8 @@ final class ConfigListing {
         switch (session.format()) {
             case JSON -> terminal.println(json(described));
             case JSONL ->
-                    described.forEach(
-                            (resource, configs) ->
-                                    configs.forEach(
-                                            config -> terminal.println(json(resource, config))));
+                    described.forEach((resource, configs) ->
+                            configs.forEach(config -> terminal.println(json(resource, config))));
             case NAME ->
                     described.values().stream()
                             .flatMap(List::stream)
@@ -75,12 +72,10 @@ final class ConfigListing {
                             .distinct()
                             .forEach(terminal::println);
             case TABLE ->
-                    described.forEach(
-                            (resource, configs) -> {
-                                terminal.println(title(resource));
-                                configs.forEach(
-                                        config -> terminal.println(line(resource.type(), config)));
-                            });
+                    described.forEach((resource, configs) -> {
+                        terminal.println(title(resource));
+                        configs.forEach(config -> terminal.println(line(resource.type(), config)));
+                    });
             case WIDE -> table(described).print(terminal);
         }
     }
@@ -129,13 +124,12 @@ final class ConfigListing {
         String synonyms =
                 config.synonyms().stream()
                         .filter(synonym -> all || isSet(type, synonym.source()))
-                        .map(
-                                synonym ->
-                                        KAFKA_SOURCES.get(synonym.source())
-                                                + ":"
-                                                + synonym.name()
-                                                + "="
-                                                + synonym.value())
+                        .map(synonym ->
+                                KAFKA_SOURCES.get(synonym.source())
+                                        + ":"
+                                        + synonym.name()
+                                        + "="
+                                        + synonym.value())
                         .collect(Collectors.joining(", "));
         return "  "
                 + config.name()
@@ -150,29 +144,26 @@ final class ConfigListing {
 
     private static TextTable table(Map<ConfigResource, List<ConfigDescription>> described) {
         TextTable table = new TextTable("ENTITY", "CONFIG", "VALUE", "SOURCE", "MEANING");
-        described.forEach(
-                (resource, configs) ->
-                        configs.forEach(
-                                config ->
-                                        table.row(
-                                                text(resource),
-                                                config.name(),
-                                                config.value().isEmpty() ? "-" : config.value(),
-                                                config.source().name().toLowerCase(Locale.ROOT),
-                                                config.documentation())));
+        described.forEach((resource, configs) ->
+                configs.forEach(config ->
+                        table.row(
+                                text(resource),
+                                config.name(),
+                                config.value().isEmpty() ? "-" : config.value(),
+                                config.source().name().toLowerCase(Locale.ROOT),
+                                config.documentation())));
         return table;
     }
 
     private String json(Map<ConfigResource, List<ConfigDescription>> described) {
         JsonText json = new JsonText();
         session.markStale(json.beginObject()).name("resources").beginArray();
-        described.forEach(
-                (resource, configs) -> {
-                    json.beginObject().name("resource");
-                    write(json, resource);
-                    json.name("entries").array(configs, config -> write(json, config));
-                    json.endObject();
-                });
+        described.forEach((resource, configs) -> {
+            json.beginObject().name("resource");
+            write(json, resource);
+            json.name("entries").array(configs, config -> write(json, config));
+            json.endObject();
+        });
         return json.endArray().endObject().toString();
     }
 

@@ -58,14 +58,13 @@ record KafkaConfigListing(Session session, boolean all) {
     private static String line(ConfigResource resource, ConfigDescription config) {
         String synonyms =
                 config.synonyms().stream()
-                        .map(
-                                one ->
-                                        ConfigListing.KAFKA_SOURCES.get(one.source())
-                                                + ":"
-                                                + pair(
-                                                        one.name(),
-                                                        one.value(),
-                                                        one.source() != Source.TOPIC))
+                        .map(one ->
+                                ConfigListing.KAFKA_SOURCES.get(one.source())
+                                        + ":"
+                                        + pair(
+                                                one.name(),
+                                                one.value(),
+                                                one.source() != Source.TOPIC))
                         .collect(Collectors.joining(", ", "{", "}"));
         boolean ofBroker = resource.type() == ConfigResource.Type.BROKER;
         return "  "

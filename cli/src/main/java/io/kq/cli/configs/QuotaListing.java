@@ -26,11 +26,10 @@ final class QuotaListing {
     void print(QuotaChoice choice) {
         List<Quota> quotas =
                 session.await(session.admin().listQuotas()).stream()
-                        .filter(
-                                quota ->
-                                        session.isKafkaTool()
-                                                ? choice.fitsExactly(quota.entity())
-                                                : choice.fits(quota.entity()))
+                        .filter(quota ->
+                                session.isKafkaTool()
+                                        ? choice.fitsExactly(quota.entity())
+                                        : choice.fits(quota.entity()))
                         .toList();
         ScramListing scram = ScramListing.of(session, choice);
         Terminal terminal = session.terminal();
@@ -42,12 +41,11 @@ final class QuotaListing {
                 terminal.println(json.endObject().toString());
             }
             case JSONL ->
-                    quotas.forEach(
-                            quota -> {
-                                JsonText json = new JsonText();
-                                write(json, quota);
-                                terminal.println(json.toString());
-                            });
+                    quotas.forEach(quota -> {
+                        JsonText json = new JsonText();
+                        write(json, quota);
+                        terminal.println(json.toString());
+                    });
             case NAME -> quotas.stream().map(Quota::name).distinct().forEach(terminal::println);
             case TABLE -> {
                 lines(quotas).forEach(terminal::println);
@@ -68,22 +66,17 @@ final class QuotaListing {
 
     private List<String> lines(List<Quota> quotas) {
         Map<QuotaEntity, List<Quota>> byEntity = new TreeMap<>();
-        quotas.forEach(
-                quota ->
-                        byEntity.computeIfAbsent(quota.entity(), e -> new ArrayList<>())
-                                .add(quota));
+        quotas.forEach(quota ->
+                byEntity.computeIfAbsent(quota.entity(), e -> new ArrayList<>()).add(quota));
         return byEntity.entrySet().stream()
-                .map(
-                        of ->
-                                of.getValue().stream()
-                                        .map(this::pair)
-                                        .collect(
-                                                Collectors.joining(
-                                                        ", ",
-                                                        "Quota configs for "
-                                                                + of.getKey()
-                                                                + " are ",
-                                                        "")))
+                .map(of ->
+                        of.getValue().stream()
+                                .map(this::pair)
+                                .collect(
+                                        Collectors.joining(
+                                                ", ",
+                                                "Quota configs for " + of.getKey() + " are ",
+                                                "")))
                 .toList();
     }
 
@@ -96,13 +89,12 @@ final class QuotaListing {
         }
         boolean bytes = quotas.stream().map(Quota::name).allMatch(QuotaKind::isByteRate);
         TextTable table = new TextTable("USER", "CLIENT-ID", "QUOTA", bytes ? "BYTES/S" : "VALUE");
-        quotas.forEach(
-                quota ->
-                        table.row(
-                                cell(quota.entity().user()),
-                                cell(quota.entity().clientId()),
-                                quota.name(),
-                                quota.valueText()));
+        quotas.forEach(quota ->
+                table.row(
+                        cell(quota.entity().user()),
+                        cell(quota.entity().clientId()),
+                        quota.name(),
+                        quota.valueText()));
         return table;
     }
 

@@ -35,32 +35,25 @@ final class ScramAlteration {
     void run(QuotaEntity entity) {
         String user =
                 entity.user()
-                        .filter(
-                                name ->
-                                        !name.equals(QuotaEntity.DEFAULT)
-                                                && entity.clientId().isEmpty())
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.usage(
-                                                        "SCRAM credentials belong to one named"
-                                                                + " user")
-                                                .next("name one user with --user"));
+                        .filter(name ->
+                                !name.equals(QuotaEntity.DEFAULT) && entity.clientId().isEmpty())
+                        .orElseThrow(() ->
+                                CommandFailure.usage(
+                                                "SCRAM credentials belong to one named" + " user")
+                                        .next("name one user with --user"));
         Map<String, Optional<String>> changes = options.all();
         List<ScramCredential> set = new ArrayList<>();
         List<ScramMechanism> deleted = new ArrayList<>();
-        changes.forEach(
-                (name, value) -> {
-                    ScramMechanism mechanism =
-                            ScramMechanism.named(name)
-                                    .orElseThrow(
-                                            () ->
-                                                    CommandFailure.usage(
-                                                            "SCRAM credentials and quotas cannot be"
-                                                                    + " changed in one command"));
-                    value.ifPresentOrElse(
-                            text -> set.add(credential(mechanism, text)),
-                            () -> deleted.add(mechanism));
-                });
+        changes.forEach((name, value) -> {
+            ScramMechanism mechanism =
+                    ScramMechanism.named(name)
+                            .orElseThrow(() ->
+                                    CommandFailure.usage(
+                                            "SCRAM credentials and quotas cannot be"
+                                                    + " changed in one command"));
+            value.ifPresentOrElse(
+                    text -> set.add(credential(mechanism, text)), () -> deleted.add(mechanism));
+        });
         session.await(session.admin().alterScramCredentials(user, set, deleted, options.dryRun));
         if (!set.isEmpty()) {
             UserNames.warnIfNotAscii(session, user);

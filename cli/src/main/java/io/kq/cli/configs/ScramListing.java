@@ -27,12 +27,10 @@ record ScramListing(List<ScramCredentialInfo> credentials) {
         try {
             return new ScramListing(
                     session.await(session.admin().listScramCredentials()).stream()
-                            .filter(
-                                    one ->
-                                            choice.fits(
-                                                    new QuotaEntity(
-                                                            Optional.of(one.user()),
-                                                            Optional.empty())))
+                            .filter(one ->
+                                    choice.fits(
+                                            new QuotaEntity(
+                                                    Optional.of(one.user()), Optional.empty())))
                             .toList());
         } catch (RejectedException e) {
             if (!UNAVAILABLE.contains(e.code())) {
@@ -51,12 +49,11 @@ record ScramListing(List<ScramCredentialInfo> credentials) {
                     .add(one.mechanism().saslName() + "=iterations=" + one.iterations());
         }
         return byUser.entrySet().stream()
-                .map(
-                        user ->
-                                "SCRAM credential configs for user-principal '"
-                                        + user.getKey()
-                                        + "' are "
-                                        + String.join(", ", user.getValue()))
+                .map(user ->
+                        "SCRAM credential configs for user-principal '"
+                                + user.getKey()
+                                + "' are "
+                                + String.join(", ", user.getValue()))
                 .toList();
     }
 

@@ -70,14 +70,11 @@ final class Assignment implements ReadPartitions {
             found.forEach(partition -> positions.put(partition, at.position()));
         } else if (wanted.start() instanceof Start.BeforeEnd before) {
             consumer.offsets(Set.copyOf(found))
-                    .forEach(
-                            (partition, log) ->
-                                    positions.put(
-                                            partition,
-                                            Position.offset(
-                                                    Math.max(
-                                                            log.start(),
-                                                            log.end() - before.offsets()))));
+                    .forEach((partition, log) ->
+                            positions.put(
+                                    partition,
+                                    Position.offset(
+                                            Math.max(log.start(), log.end() - before.offsets()))));
         } else if (wanted.start() instanceof Start.Last last) {
             selection =
                     LastRecords.find(

@@ -161,13 +161,11 @@ final class ConsumeRun {
     private static List<ConsumerRecord> within(
             Map<TopicPartition, Range> ranges, List<ConsumerRecord> records) {
         return records.stream()
-                .filter(
-                        record -> {
-                            Range range =
-                                    ranges.get(
-                                            new TopicPartition(record.topic(), record.partition()));
-                            return range != null && record.offset() < range.end();
-                        })
+                .filter(record -> {
+                    Range range =
+                            ranges.get(new TopicPartition(record.topic(), record.partition()));
+                    return range != null && record.offset() < range.end();
+                })
                 .toList();
     }
 

@@ -36,10 +36,8 @@ public final class ConsumerProperties {
     private static void warnOfIgnored(Session session, String... keys) {
         Stream.of(keys)
                 .filter(session.settings().properties().values()::has)
-                .forEach(
-                        key ->
-                                session.notice(
-                                        "WARNING: '" + key + "' has no effect in this command."));
+                .forEach(key ->
+                        session.notice("WARNING: '" + key + "' has no effect in this command."));
     }
 
     /**

@@ -153,11 +153,10 @@ final class GroupShare implements ReadPartitions {
         }
         return ends.entrySet().stream()
                 .filter(each -> each.getValue().start() < each.getValue().end())
-                .allMatch(
-                        each -> {
-                            GroupDescription.Offset offset = committed.get(each.getKey());
-                            return offset != null && offset.offset() >= each.getValue().end();
-                        });
+                .allMatch(each -> {
+                    GroupDescription.Offset offset = committed.get(each.getKey());
+                    return offset != null && offset.offset() >= each.getValue().end();
+                });
     }
 
     @Override

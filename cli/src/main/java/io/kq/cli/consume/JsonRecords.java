@@ -84,11 +84,10 @@ final class JsonRecords implements RecordWriter {
         field(json, "value", record.value(), valueIsJson);
         json.name("headers").beginArray();
         record.headers()
-                .forEach(
-                        header -> {
-                            json.beginObject().name("key").value(header.key());
-                            json.bytes("value", header.value()).endObject();
-                        });
+                .forEach(header -> {
+                    json.beginObject().name("key").value(header.key());
+                    json.bytes("value", header.value()).endObject();
+                });
         return json.endArray().endObject().toString();
     }
 }

@@ -186,10 +186,9 @@ final class KafkaLines implements RecordWriter {
                         + ": "
                         + cause.getMessage()
                         + ".";
-        skipped.orElseThrow(
-                        () ->
-                                CommandFailure.local("UNREADABLE_RECORD", problem, cause)
-                                        .next("add --skip-message-on-error to skip such records"))
+        skipped.orElseThrow(() ->
+                        CommandFailure.local("UNREADABLE_RECORD", problem, cause)
+                                .next("add --skip-message-on-error to skip such records"))
                 .accept(problem);
     }
 

@@ -49,11 +49,10 @@ final class LastRecords {
         Map<TopicPartition, Long> starts = new HashMap<>();
         search.newest.forEach(entry -> starts.merge(entry.partition(), entry.offset(), Math::min));
         Map<TopicPartition, Range> found = new HashMap<>();
-        logs.forEach(
-                (partition, log) ->
-                        found.put(
-                                partition,
-                                new Range(starts.getOrDefault(partition, log.end()), log.end())));
+        logs.forEach((partition, log) ->
+                found.put(
+                        partition,
+                        new Range(starts.getOrDefault(partition, log.end()), log.end())));
         return found;
     }
 

@@ -40,14 +40,13 @@ final class StallWatch {
         Map<TopicPartition, Stall> stalls = new TreeMap<>(consumer.stalls());
         notices.tell(stalls, true);
         Duration max = session.settings().client().requestTimeout();
-        stalls.forEach(
-                (partition, stall) -> {
-                    Range range = ends.get(partition);
-                    boolean unread = range != null && consumer.position(partition) < range.end();
-                    if (unread && stall.lasts().compareTo(max) >= 0) {
-                        throw Explanation.of(located(partition, stall.why()));
-                    }
-                });
+        stalls.forEach((partition, stall) -> {
+            Range range = ends.get(partition);
+            boolean unread = range != null && consumer.position(partition) < range.end();
+            if (unread && stall.lasts().compareTo(max) >= 0) {
+                throw Explanation.of(located(partition, stall.why()));
+            }
+        });
     }
 
     private RejectedException located(TopicPartition partition, RejectedException why) {

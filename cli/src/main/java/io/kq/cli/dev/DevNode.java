@@ -102,23 +102,21 @@ record DevNode(
         text.append("# Written by `kq dev` at each start: changes here are lost.\n");
         text.append("# A setting for all nodes: kq dev --override KEY=VALUE\n");
         settings(all)
-                .forEach(
-                        (key, value) ->
-                                text.append(key + "=" + PropertiesFile.escape(value) + "\n"));
+                .forEach((key, value) ->
+                        text.append(key + "=" + PropertiesFile.escape(value) + "\n"));
         return text.toString();
     }
 
     /** The controller-only nodes, then the brokers; the first {@code voters} of them vote. */
     static List<DevNode> all(Path dataDirectory, DevState state) {
         return IntStream.range(0, state.controllers() + state.brokers())
-                .mapToObj(
-                        id ->
-                                of(
-                                        id,
-                                        dataDirectory,
-                                        state.portBase(),
-                                        id < state.voters(),
-                                        id < state.controllers()))
+                .mapToObj(id ->
+                        of(
+                                id,
+                                dataDirectory,
+                                state.portBase(),
+                                id < state.voters(),
+                                id < state.controllers()))
                 .toList();
     }
 }

@@ -87,11 +87,10 @@ final class DevRun {
         }
         directory.remember(state, Map.of());
         terminal.interrupts()
-                .onInterrupt(
-                        () -> {
-                            terminal.errorLine("kq dev: stopping");
-                            cluster.stop();
-                        });
+                .onInterrupt(() -> {
+                    terminal.errorLine("kq dev: stopping");
+                    cluster.stop();
+                });
         List<String> overrides = new ArrayList<>(wish.overrides());
         if (overrides.stream().noneMatch(setting -> setting.startsWith(REMOTE_URL))) {
             directory

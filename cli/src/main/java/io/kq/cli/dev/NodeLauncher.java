@@ -44,9 +44,8 @@ final class NodeLauncher {
      * @param command what {@code server start ...} is appended to
      */
     NodeLauncher(List<String> command) {
-        this(
-                (arguments, environment) ->
-                        Stream.concat(command.stream(), arguments.stream()).toList());
+        this((arguments, environment) ->
+                Stream.concat(command.stream(), arguments.stream()).toList());
     }
 
     private NodeLauncher(Command command) {

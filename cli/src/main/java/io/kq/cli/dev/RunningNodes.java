@@ -40,11 +40,10 @@ public final class RunningNodes {
             Instant written = Files.getLastModifiedTime(mark).toInstant();
             return facts.stringPropertyNames().stream()
                     .filter(CLIENT_KEY.asMatchPredicate())
-                    .filter(
-                            key ->
-                                    isRunning(
-                                            facts.getProperty(key.replace("listeners", "pid"), ""),
-                                            written))
+                    .filter(key ->
+                            isRunning(
+                                    facts.getProperty(key.replace("listeners", "pid"), ""),
+                                    written))
                     .map(key -> facts.getProperty(key, ""))
                     .filter(ADDRESS.asMatchPredicate())
                     .sorted()

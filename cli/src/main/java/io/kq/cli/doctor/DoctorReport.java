@@ -191,10 +191,8 @@ record DoctorReport(Facts facts, List<Checks.Result> results, SurveyLimits limit
                         .add(name(result));
             }
         }
-        byReason.forEach(
-                (why, names) ->
-                        terminal.println(
-                                "not known: " + String.join(", ", names) + " (" + why + ")"));
+        byReason.forEach((why, names) ->
+                terminal.println("not known: " + String.join(", ", names) + " (" + why + ")"));
     }
 
     private static String name(Checks.Result result) {

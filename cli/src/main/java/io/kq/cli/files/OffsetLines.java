@@ -99,15 +99,11 @@ public final class OffsetLines {
             // A table that a command printed.
             rows =
                     rows.stream()
-                            .map(
-                                    row ->
-                                            row.isComment()
-                                                    ? row
-                                                    : row.withCells(
-                                                            List.of(
-                                                                    row.cells()
-                                                                            .get(0)
-                                                                            .split("\\h+"))))
+                            .map(row ->
+                                    row.isComment()
+                                            ? row
+                                            : row.withCells(
+                                                    List.of(row.cells().get(0).split("\\h+"))))
                             .toList();
         }
         Optional<OffsetColumns> columns = Optional.empty();

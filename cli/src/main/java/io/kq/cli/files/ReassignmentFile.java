@@ -94,17 +94,16 @@ public final class ReassignmentFile {
     private static String write(Map<TopicPartition, List<Integer>> replicas, boolean directories) {
         JsonText json = new JsonText();
         json.beginObject().name("version").value(1).name("partitions").beginArray();
-        replicas.forEach(
-                (partition, ids) -> {
-                    json.beginObject();
-                    json.name("topic").value(partition.topic());
-                    json.name("partition").value(partition.partition());
-                    json.name("replicas").numbers(ids);
-                    if (directories) {
-                        json.name("log_dirs").array(ids, id -> json.value("any"));
-                    }
-                    json.endObject();
-                });
+        replicas.forEach((partition, ids) -> {
+            json.beginObject();
+            json.name("topic").value(partition.topic());
+            json.name("partition").value(partition.partition());
+            json.name("replicas").numbers(ids);
+            if (directories) {
+                json.name("log_dirs").array(ids, id -> json.value("any"));
+            }
+            json.endObject();
+        });
         return json.endArray().endObject().toString();
     }
 }

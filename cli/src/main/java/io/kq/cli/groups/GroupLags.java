@@ -7,8 +7,8 @@ import io.kq.client.admin.TopicDescription;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicPartition;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,13 +49,12 @@ final class GroupLags {
         Set<TopicPartition> led = led(session, partitions);
         Map<TopicPartition, Long> ends = offsets(session, led, at(session, Position.LATEST));
         Set<TopicPartition> behind = new HashSet<>();
-        ends.forEach(
-                (partition, end) -> {
-                    GroupDescription.Offset at = group.offsets().get(partition);
-                    if (at != null && at.offset() < end) {
-                        behind.add(partition);
-                    }
-                });
+        ends.forEach((partition, end) -> {
+            GroupDescription.Offset at = group.offsets().get(partition);
+            if (at != null && at.offset() < end) {
+                behind.add(partition);
+            }
+        });
         Map<TopicPartition, Long> starts = offsets(session, behind, at(session, Position.EARLIEST));
         Map<TopicPartition, Long> recordEnds =
                 offsets(session, behind, session.admin()::listRecordEndOffsets);

@@ -48,11 +48,9 @@ final class GroupListPrinter {
         List<GroupListing> groups =
                 session.await(session.admin().listGroups()).stream()
                         .filter(filter)
-                        .filter(
-                                group ->
-                                        wanted.isEmpty()
-                                                || wanted.contains(
-                                                        group.state().toLowerCase(Locale.ROOT)))
+                        .filter(group ->
+                                wanted.isEmpty()
+                                        || wanted.contains(group.state().toLowerCase(Locale.ROOT)))
                         .toList();
         Terminal terminal = session.terminal();
         switch (session.format()) {
@@ -108,13 +106,12 @@ final class GroupListPrinter {
                         Stream.of("GROUP", "TYPE", "PROTOCOL")
                                 .map(title -> KafkaTable.Column.fixed(title, width))
                                 .toList());
-        groups.forEach(
-                group ->
-                        table.row(
-                                List.of(
-                                        group.group(),
-                                        capitalized(group.type()),
-                                        GroupFilter.protocol(group))));
+        groups.forEach(group ->
+                table.row(
+                        List.of(
+                                group.group(),
+                                capitalized(group.type()),
+                                GroupFilter.protocol(group))));
         return table;
     }
 

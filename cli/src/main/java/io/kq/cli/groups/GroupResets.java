@@ -69,12 +69,9 @@ final class GroupResets {
             Set<String> existing = Set.copyOf(selection.names(session));
             read.keySet().stream()
                     .filter(group -> !existing.contains(group))
-                    .forEach(
-                            group ->
-                                    session.warn(
-                                            "Group '"
-                                                    + group
-                                                    + "' does not exist; the reset creates it."));
+                    .forEach(group ->
+                            session.warn(
+                                    "Group '" + group + "' does not exist; the reset creates it."));
             return read;
         }
         for (String group : selection.groups) {

@@ -82,10 +82,9 @@ final class GroupSelection {
                 ? session.await(session.admin().listGroups()).stream()
                         .filter(group -> group.isShare() == share && allows(group))
                         // Kafka's tool for consumer groups does not see streams groups.
-                        .filter(
-                                group ->
-                                        !group.isStreams()
-                                                || !session.dialect().is("kafka-consumer-groups"))
+                        .filter(group ->
+                                !group.isStreams()
+                                        || !session.dialect().is("kafka-consumer-groups"))
                         .map(GroupListing::group)
                         .toList()
                 : groups.stream().distinct().toList();

@@ -50,15 +50,9 @@ final class MemberRemoval {
             }
             case NAME -> removed.forEach(session.terminal()::println);
             case TABLE, WIDE ->
-                    removed.forEach(
-                            id ->
-                                    session.terminal()
-                                            .println(
-                                                    "Removed "
-                                                            + id
-                                                            + " from group "
-                                                            + group
-                                                            + "."));
+                    removed.forEach(id ->
+                            session.terminal()
+                                    .println("Removed " + id + " from group " + group + "."));
         }
     }
 }

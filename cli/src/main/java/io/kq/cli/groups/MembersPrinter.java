@@ -94,10 +94,9 @@ final class MembersPrinter implements GroupPrinter {
     /** {@code first_topic:0,1;second_topic:3}. */
     static String compact(Collection<TopicPartition> partitions) {
         Map<String, List<String>> byTopic = new TreeMap<>();
-        partitions.forEach(
-                one ->
-                        byTopic.computeIfAbsent(one.topic(), topic -> new ArrayList<>())
-                                .add(Integer.toString(one.partition())));
+        partitions.forEach(one ->
+                byTopic.computeIfAbsent(one.topic(), topic -> new ArrayList<>())
+                        .add(Integer.toString(one.partition())));
         return byTopic.isEmpty()
                 ? "-"
                 : byTopic.entrySet().stream()

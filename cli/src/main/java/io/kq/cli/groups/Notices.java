@@ -41,24 +41,22 @@ final class Notices {
         String name = "Streams group '" + group.listing().group() + "'";
         group.streams()
                 .filter(streams -> !streams.status().isEmpty())
-                .ifPresent(
-                        streams ->
-                                session.warn(
-                                        name
-                                                + " has no tasks ("
-                                                + streams.status()
-                                                + "). "
-                                                + streams.statusDetail()));
+                .ifPresent(streams ->
+                        session.warn(
+                                name
+                                        + " has no tasks ("
+                                        + streams.status()
+                                        + "). "
+                                        + streams.statusDetail()));
         group.streams()
                 .map(StreamsDescription::shutdownRequester)
                 .filter(member -> !member.isEmpty())
-                .ifPresent(
-                        member ->
-                                session.warn(
-                                        name
-                                                + " is shutting down at the request of member "
-                                                + member
-                                                + "."));
+                .ifPresent(member ->
+                        session.warn(
+                                name
+                                        + " is shutting down at the request of member "
+                                        + member
+                                        + "."));
     }
 
     private static void state(Session session, GroupDescription group) {

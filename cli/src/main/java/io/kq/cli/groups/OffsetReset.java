@@ -83,12 +83,11 @@ final class OffsetReset {
         SortedSet<TopicPartition> partitions = new TreeSet<>(scope.resolve(session));
         if (scope.all) {
             GroupDescription there =
-                    known.orElseThrow(
-                            () ->
-                                    GroupSelection.notFound(
-                                            session,
-                                            new RejectedException(ErrorCode.GROUP_NOT_FOUND, group),
-                                            group));
+                    known.orElseThrow(() ->
+                            GroupSelection.notFound(
+                                    session,
+                                    new RejectedException(ErrorCode.GROUP_NOT_FOUND, group),
+                                    group));
             partitions.addAll(TopicScope.allOf(there));
         }
         return partitions;

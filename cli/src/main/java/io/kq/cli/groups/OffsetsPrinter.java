@@ -124,12 +124,11 @@ final class OffsetsPrinter implements GroupPrinter {
                 json.name("metadata").value(row.metadata());
             }
             row.member()
-                    .ifPresent(
-                            member -> {
-                                json.name("memberId").value(member.memberId());
-                                json.name("host").value(member.host());
-                                json.name("clientId").value(member.clientId());
-                            });
+                    .ifPresent(member -> {
+                        json.name("memberId").value(member.memberId());
+                        json.name("host").value(member.host());
+                        json.name("clientId").value(member.clientId());
+                    });
             json.endObject();
         }
         json.endArray();

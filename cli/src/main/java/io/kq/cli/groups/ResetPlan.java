@@ -123,17 +123,16 @@ final class ResetPlan {
         Map<TopicPartition, Long> starts = ask(Position.EARLIEST);
         Map<TopicPartition, Long> ends = ask(Position.LATEST);
         SortedMap<TopicPartition, Long> plan = new TreeMap<>();
-        wanted.forEach(
-                (partition, offset) -> {
-                    long start = starts.getOrDefault(partition, 0L);
-                    long end = Math.max(start, ends.getOrDefault(partition, start));
-                    if (offset > end) {
-                        warn(offset, "higher than latest offset", partition, end);
-                    } else if (offset < start) {
-                        warn(offset, "lower than earliest offset", partition, start);
-                    }
-                    plan.put(partition, Math.max(start, Math.min(end, offset)));
-                });
+        wanted.forEach((partition, offset) -> {
+            long start = starts.getOrDefault(partition, 0L);
+            long end = Math.max(start, ends.getOrDefault(partition, start));
+            if (offset > end) {
+                warn(offset, "higher than latest offset", partition, end);
+            } else if (offset < start) {
+                warn(offset, "lower than earliest offset", partition, start);
+            }
+            plan.put(partition, Math.max(start, Math.min(end, offset)));
+        });
         return plan;
     }
 

@@ -48,9 +48,8 @@ record ResetPrinter(Session session, ResetOptions options, boolean several) {
     }
 
     private static void forEach(Map<String, SortedMap<TopicPartition, Long>> plans, Row row) {
-        plans.forEach(
-                (group, plan) ->
-                        plan.forEach((partition, offset) -> row.accept(group, partition, offset)));
+        plans.forEach((group, plan) ->
+                plan.forEach((partition, offset) -> row.accept(group, partition, offset)));
     }
 
     private String document(Map<String, SortedMap<TopicPartition, Long>> plans) {
@@ -58,15 +57,13 @@ record ResetPrinter(Session session, ResetOptions options, boolean several) {
         if (several) {
             json.beginObject().name("groups").beginArray();
         }
-        plans.forEach(
-                (group, plan) -> {
-                    json.beginObject().name("group").value(group);
-                    json.name("executed").value(options.execute);
-                    json.name("partitions").beginArray();
-                    plan.forEach(
-                            (partition, offset) -> finish(json.beginObject(), partition, offset));
-                    json.endArray().endObject();
-                });
+        plans.forEach((group, plan) -> {
+            json.beginObject().name("group").value(group);
+            json.name("executed").value(options.execute);
+            json.name("partitions").beginArray();
+            plan.forEach((partition, offset) -> finish(json.beginObject(), partition, offset));
+            json.endArray().endObject();
+        });
         return (several ? json.endArray().endObject() : json).toString();
     }
 

@@ -67,10 +67,9 @@ final class InspectRun {
         List<PartitionOnDisk> chosen =
                 all.stream()
                         .filter(p -> topic == null || isOf(p, topic))
-                        .filter(
-                                p ->
-                                        options.partition == null
-                                                || options.partition == p.partition().partition())
+                        .filter(p ->
+                                options.partition == null
+                                        || options.partition == p.partition().partition())
                         .toList();
         if (chosen.isEmpty() && (topic != null || options.partition != null)) {
             throw nothingOf(directory, topic == null ? "" : topic, all);

@@ -100,28 +100,26 @@ final class TextInspection implements InspectPrinter {
     /** What is known of the partition besides its batches. */
     private void beside(PartitionOnDisk partition) {
         LogInspection.epochs(partition)
-                .forEach(
-                        epoch ->
-                                terminal.println(
-                                        "  leader epoch "
-                                                + epoch.leaderEpoch()
-                                                + "  from offset "
-                                                + epoch.startOffset()));
+                .forEach(epoch ->
+                        terminal.println(
+                                "  leader epoch "
+                                        + epoch.leaderEpoch()
+                                        + "  from offset "
+                                        + epoch.startOffset()));
         LogInspection.producers(partition)
-                .forEach(
-                        producer ->
-                                terminal.println(
-                                        "  producer "
-                                                + producer.producerId()
-                                                + "  epoch "
-                                                + producer.producerEpoch()
-                                                + "  last sequence "
-                                                + producer.lastSequence()
-                                                + "  last offset "
-                                                + producer.lastOffset()
-                                                + "  last append "
-                                                + BatchRecords.time(producer.lastAppendMillis())
-                                                + openTransaction(producer)));
+                .forEach(producer ->
+                        terminal.println(
+                                "  producer "
+                                        + producer.producerId()
+                                        + "  epoch "
+                                        + producer.producerEpoch()
+                                        + "  last sequence "
+                                        + producer.lastSequence()
+                                        + "  last offset "
+                                        + producer.lastOffset()
+                                        + "  last append "
+                                        + BatchRecords.time(producer.lastAppendMillis())
+                                        + openTransaction(producer)));
         if (index) {
             LogInspection.index(partition.dataDirectory(), partition)
                     .ifPresentOrElse(
@@ -137,12 +135,11 @@ final class TextInspection implements InspectPrinter {
 
     private static String transaction(BatchOnDisk batch) {
         return BatchRecords.marker(batch)
-                .map(
-                        marker ->
-                                "  "
-                                        + BatchRecords.outcome(marker)
-                                        + " marker, coordinator epoch "
-                                        + marker.coordinatorEpoch())
+                .map(marker ->
+                        "  "
+                                + BatchRecords.outcome(marker)
+                                + " marker, coordinator epoch "
+                                + marker.coordinatorEpoch())
                 .orElse(batch.header().isTransactional() ? "  transactional" : "");
     }
 
@@ -239,12 +236,11 @@ final class TextInspection implements InspectPrinter {
     static String headers(BatchRecord record) {
         StringBuilder text = new StringBuilder();
         record.headers()
-                .forEach(
-                        header ->
-                                text.append("  header ")
-                                        .append(BatchRecords.escaped(header.key()))
-                                        .append('=')
-                                        .append(BatchRecords.shown(header.value())));
+                .forEach(header ->
+                        text.append("  header ")
+                                .append(BatchRecords.escaped(header.key()))
+                                .append('=')
+                                .append(BatchRecords.shown(header.value())));
         return text.toString();
     }
 

@@ -60,29 +60,24 @@ final class Verification {
                         "SIZE",
                         "OFFSETS",
                         "RESULT");
-        reports.forEach(
-                (partition, report) ->
-                        table.row(
-                                TextInspection.name(partition),
-                                Integer.toString(partition.partition().partition()),
-                                Long.toString(report.segmentCount()),
-                                Long.toString(report.batchCount()),
-                                Long.toString(report.recordCount()),
-                                Quantity.bytes(report.sizeBytes()),
-                                "[" + report.logStartOffset() + ", " + report.logEndOffset() + ")",
-                                result(report)));
+        reports.forEach((partition, report) ->
+                table.row(
+                        TextInspection.name(partition),
+                        Integer.toString(partition.partition().partition()),
+                        Long.toString(report.segmentCount()),
+                        Long.toString(report.batchCount()),
+                        Long.toString(report.recordCount()),
+                        Quantity.bytes(report.sizeBytes()),
+                        "[" + report.logStartOffset() + ", " + report.logEndOffset() + ")",
+                        result(report)));
         table.print(terminal);
-        reports.forEach(
-                (partition, report) -> {
-                    String name =
-                            TextInspection.name(partition)
-                                    + "-"
-                                    + partition.partition().partition();
-                    for (Defect defect : report.defects()) {
-                        terminal.println(name + TextInspection.problem(defect));
-                    }
-                    report.warnings().forEach(each -> terminal.println(warning(name, each)));
-                });
+        reports.forEach((partition, report) -> {
+            String name = TextInspection.name(partition) + "-" + partition.partition().partition();
+            for (Defect defect : report.defects()) {
+                terminal.println(name + TextInspection.problem(defect));
+            }
+            report.warnings().forEach(each -> terminal.println(warning(name, each)));
+        });
     }
 
     /** About a file that holds nothing which cannot be made again. */
@@ -113,12 +108,11 @@ final class Verification {
             terminal.println(json.endObject().toString());
             return;
         }
-        reports.forEach(
-                (partition, report) -> {
-                    JsonText json = new JsonText();
-                    write(json, partition, report);
-                    terminal.println(json.toString());
-                });
+        reports.forEach((partition, report) -> {
+            JsonText json = new JsonText();
+            write(json, partition, report);
+            terminal.println(json.toString());
+        });
         for (Defect warning : warnings) {
             JsonText json = new JsonText();
             json.beginObject().name("warning");

@@ -46,10 +46,8 @@ record Change(
     List<VolumeClaim> abandoned(List<VolumeClaim> claims) {
         return claims.stream()
                 .filter(claim -> live.isEmpty() || replicas.containsKey(claim.statefulSet()))
-                .filter(
-                        claim ->
-                                live.stream()
-                                        .noneMatch(set -> set.name().equals(claim.statefulSet())))
+                .filter(claim ->
+                        live.stream().noneMatch(set -> set.name().equals(claim.statefulSet())))
                 .filter(claim -> claim.ordinal() >= replicas.getOrDefault(claim.statefulSet(), 0))
                 .toList();
     }
@@ -122,10 +120,8 @@ record Change(
                         + ".";
         boolean haveNoPods =
                 added.stream()
-                        .anyMatch(
-                                id ->
-                                        live.stream()
-                                                .noneMatch(set -> set.nodeIdsFrom(0).contains(id)));
+                        .anyMatch(id ->
+                                live.stream().noneMatch(set -> set.nodeIdsFrom(0).contains(id)));
         return Optional.of(
                 new Obstacle(
                         haveNoPods

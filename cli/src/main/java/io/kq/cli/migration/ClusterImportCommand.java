@@ -152,10 +152,8 @@ public final class ClusterImportCommand implements Callable<Integer> {
                 .ifPresent(login -> kept.add(login.user()));
         Leftovers unwanted = leftovers.except(kept);
         List<String> names = unwanted.describe();
-        names.forEach(
-                what ->
-                        session.notice(
-                                (options.dryRun ? "Would delete " : "Deleting ") + what + "."));
+        names.forEach(what ->
+                session.notice((options.dryRun ? "Would delete " : "Deleting ") + what + "."));
         if (!names.isEmpty() && !options.dryRun) {
             Confirmation.require(
                     session, "Delete these?", "Nothing was deleted, and no user was imported.");

@@ -95,11 +95,10 @@ record ImportPlan(
                 new ImportPlan(
                         new TreeMap<>(), new TreeSet<>(), new TreeMap<>(), new ArrayList<>());
         kafka.credentials()
-                .forEach(
-                        (key, credential) ->
-                                plan.attempt(
-                                        "a credential of the user " + key.user(),
-                                        () -> plan.add(key, credential)));
+                .forEach((key, credential) ->
+                        plan.attempt(
+                                "a credential of the user " + key.user(),
+                                () -> plan.add(key, credential)));
         for (Acl acl : kafka.acls()) {
             plan.attempt(
                     "an ACL of " + acl.principal() + " on " + acl.resourceName(),

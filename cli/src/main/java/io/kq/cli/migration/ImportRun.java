@@ -51,11 +51,10 @@ final class ImportRun {
                         .filter(acl -> !plan.acls().contains(acl))
                         .toList(),
                 session.await(admin.listQuotas()).stream()
-                        .filter(
-                                quota ->
-                                        !plan.quotas()
-                                                .getOrDefault(quota.entity(), Map.of())
-                                                .containsKey(quota.name()))
+                        .filter(quota ->
+                                !plan.quotas()
+                                        .getOrDefault(quota.entity(), Map.of())
+                                        .containsKey(quota.name()))
                         .toList());
     }
 
@@ -97,10 +96,8 @@ final class ImportRun {
             session.await(admin.createAcls(part, validateOnly));
         }
         plan.quotas()
-                .forEach(
-                        (entity, values) ->
-                                session.await(
-                                        admin.alterQuotaValues(entity, values, validateOnly)));
+                .forEach((entity, values) ->
+                        session.await(admin.alterQuotaValues(entity, values, validateOnly)));
     }
 
     void writeUsers(boolean validateOnly) {

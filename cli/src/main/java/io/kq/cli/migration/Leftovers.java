@@ -31,10 +31,9 @@ record Leftovers(
                 others,
                 acls.stream()
                         .filter(acl -> !acl.principal().isGroup() && !acl.hasUnknownPart())
-                        .filter(
-                                acl ->
-                                        acl.type() != ResourceType.SUBJECT
-                                                || others.containsKey(acl.principal().name()))
+                        .filter(acl ->
+                                acl.type() != ResourceType.SUBJECT
+                                        || others.containsKey(acl.principal().name()))
                         // With nobody named, any of the cluster's ACLs may be the caller's.
                         .filter(acl -> acl.type() != ResourceType.CLUSTER || !kept.isEmpty())
                         .filter(acl -> !kept.contains(acl.principal().name()))
@@ -68,11 +67,9 @@ record Leftovers(
     /** Denials go last, so that an interruption allows no more than Kafka does. */
     void delete(Session session, boolean validateOnly) {
         KqAdmin admin = session.admin();
-        users.forEach(
-                (user, mechanisms) ->
-                        session.await(
-                                admin.alterScramCredentials(
-                                        user, List.of(), mechanisms, validateOnly)));
+        users.forEach((user, mechanisms) ->
+                session.await(
+                        admin.alterScramCredentials(user, List.of(), mechanisms, validateOnly)));
         for (Quota quota : quotas) {
             session.await(
                     admin.alterQuotaValues(

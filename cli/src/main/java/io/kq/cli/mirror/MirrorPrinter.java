@@ -115,15 +115,14 @@ record MirrorPrinter(Session session) {
         }
         table.print(session.terminal());
         byDetail.remove("");
-        byDetail.forEach(
-                (detail, affected) ->
-                        line(
-                                affected.get(0)
-                                        + (affected.size() > 1
-                                                ? " and " + (affected.size() - 1) + " more"
-                                                : "")
-                                        + ": "
-                                        + detail));
+        byDetail.forEach((detail, affected) ->
+                line(
+                        affected.get(0)
+                                + (affected.size() > 1
+                                        ? " and " + (affected.size() - 1) + " more"
+                                        : "")
+                                + ": "
+                                + detail));
     }
 
     private static JsonText summary(JsonText json, MirrorDescription mirror) {

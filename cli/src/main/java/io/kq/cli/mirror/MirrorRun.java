@@ -39,10 +39,8 @@ final class MirrorRun {
     static int run(Shell shell, MirrorArguments arguments, MirrorCommand command) {
         try (Session session = open(shell, arguments.global)) {
             question(command)
-                    .ifPresent(
-                            question ->
-                                    Confirmation.require(
-                                            session, question, "Nothing was changed."));
+                    .ifPresent(question ->
+                            Confirmation.require(session, question, "Nothing was changed."));
             MirrorTask result = new MirrorRun(session).await(arguments.name, command);
             new MirrorPrinter(session).result(arguments.name, result);
             boolean checks =

@@ -227,23 +227,21 @@ final class Decommission {
         return brokers.stream()
                 .filter(broker -> broker.id() == node)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandFailure.of(
-                                        ErrorCode.BROKER_NOT_FOUND,
-                                        "Node " + node + " was unregistered by another client."));
+                .orElseThrow(() ->
+                        CommandFailure.of(
+                                ErrorCode.BROKER_NOT_FOUND,
+                                "Node " + node + " was unregistered by another client."));
     }
 
     private void finish() {
         if (options.waitStop) {
             running()
-                    .forEach(
-                            node ->
-                                    session.notice(
-                                            "Node "
-                                                    + node
-                                                    + " has no replicas left: stop its process"
-                                                    + " now."));
+                    .forEach(node ->
+                            session.notice(
+                                    "Node "
+                                            + node
+                                            + " has no replicas left: stop its process"
+                                            + " now."));
             while (!isStopped() && !running().isEmpty()) {
                 session.terminal().interrupts().pause(LOOK_EVERY);
             }

@@ -63,12 +63,11 @@ final class NodeArgument {
         return cluster.brokers().stream()
                 .filter(broker -> broker.id() == number)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandFailure.of(
-                                                ErrorCode.BROKER_NOT_FOUND,
-                                                "No broker has the id " + number + ".")
-                                        .next("kq cluster brokers (lists the brokers)"));
+                .orElseThrow(() ->
+                        CommandFailure.of(
+                                        ErrorCode.BROKER_NOT_FOUND,
+                                        "No broker has the id " + number + ".")
+                                .next("kq cluster brokers (lists the brokers)"));
     }
 
     private static int self(Session session, ClusterDescription cluster) {

@@ -120,15 +120,10 @@ final class LeaderElections {
                 }
                 partitions
                         .subList(from, partitions.size())
-                        .forEach(
-                                id ->
-                                        outcomes.add(
-                                                new ElectionOutcome(
-                                                        id,
-                                                        false,
-                                                        -1,
-                                                        Optional.empty(),
-                                                        Optional.of(e))));
+                        .forEach(id ->
+                                outcomes.add(
+                                        new ElectionOutcome(
+                                                id, false, -1, Optional.empty(), Optional.of(e))));
                 break;
             }
         }
@@ -206,12 +201,11 @@ final class LeaderElections {
                 terminal.println(json.endObject().toString());
             }
             case JSONL ->
-                    outcomes.forEach(
-                            outcome -> {
-                                JsonText json = new JsonText();
-                                write(json, outcome);
-                                terminal.println(json.toString());
-                            });
+                    outcomes.forEach(outcome -> {
+                        JsonText json = new JsonText();
+                        write(json, outcome);
+                        terminal.println(json.toString());
+                    });
             case TABLE, WIDE, NAME -> sentences(terminal, type, outcomes);
         }
     }
@@ -283,23 +277,20 @@ final class LeaderElections {
         json.name("elected").value(outcome.elected());
         json.name("leader").value(outcome.leader());
         outcome.lost()
-                .ifPresent(
-                        loss -> {
-                            json.name("unclean").beginObject();
-                            json.name("logEndOffset").value(loss.logEndOffset());
-                            json.name("complete").numbers(loss.complete());
-                            json.name("runningLogs")
-                                    .array(loss.runningLogs(), log -> write(json, log));
-                            json.endObject();
-                        });
+                .ifPresent(loss -> {
+                    json.name("unclean").beginObject();
+                    json.name("logEndOffset").value(loss.logEndOffset());
+                    json.name("complete").numbers(loss.complete());
+                    json.name("runningLogs").array(loss.runningLogs(), log -> write(json, log));
+                    json.endObject();
+                });
         outcome.refusal()
-                .ifPresent(
-                        why -> {
-                            json.name("error").beginObject();
-                            json.name("reason").value(why.code().name());
-                            json.name("message").value(why.getMessage());
-                            json.endObject();
-                        });
+                .ifPresent(why -> {
+                    json.name("error").beginObject();
+                    json.name("reason").value(why.code().name());
+                    json.name("message").value(why.getMessage());
+                    json.endObject();
+                });
         json.endObject();
     }
 }

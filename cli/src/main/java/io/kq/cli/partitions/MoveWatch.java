@@ -58,11 +58,10 @@ public final class MoveWatch {
     public void await(SortedMap<TopicPartition, List<Integer>> targets) {
         session.terminal()
                 .interrupts()
-                .onInterrupt(
-                        () ->
-                                session.notice(
-                                        "Stopped waiting. Started reassignments continue (see kq"
-                                                + " reassign --list)."));
+                .onInterrupt(() ->
+                        session.notice(
+                                "Stopped waiting. Started reassignments continue (see kq"
+                                        + " reassign --list)."));
         changedNanos = session.terminal().clock().nanoTime();
         answeredNanos = changedNanos;
         while (!session.terminal().interrupts().requested() && isMoving(targets)) {
@@ -105,24 +104,22 @@ public final class MoveWatch {
         for (ReassignmentDescription each : moving) {
             each.replicas().stream()
                     .filter(id -> !each.removing().contains(id) && !each.isr().contains(id))
-                    .forEach(
-                            id ->
-                                    waiting.computeIfAbsent(id, key -> new TreeSet<>())
-                                            .add(each.partition()));
+                    .forEach(id ->
+                            waiting.computeIfAbsent(id, key -> new TreeSet<>())
+                                    .add(each.partition()));
         }
         Set<Integer> drained = drained();
-        waiting.forEach(
-                (broker, partitions) ->
-                        session.notice(
-                                "Broker "
-                                        + broker
-                                        + (drained.contains(broker)
-                                                ? " is drained and cannot join the ISR until kq"
-                                                        + " node undrain "
-                                                        + broker
-                                                        + ": "
-                                                : " is not in sync yet: ")
-                                        + PartitionLookup.names(partitions)));
+        waiting.forEach((broker, partitions) ->
+                session.notice(
+                        "Broker "
+                                + broker
+                                + (drained.contains(broker)
+                                        ? " is drained and cannot join the ISR until kq"
+                                                + " node undrain "
+                                                + broker
+                                                + ": "
+                                        : " is not in sync yet: ")
+                                + PartitionLookup.names(partitions)));
     }
 
     /** Nodes may be failing just now: then nothing is said of them, and waiting goes on. */
@@ -143,12 +140,11 @@ public final class MoveWatch {
                 PartitionLookup.describeTopicsOf(session, targets.keySet());
         List<TopicPartition> others =
                 targets.entrySet().stream()
-                        .filter(
-                                target -> {
-                                    PartitionDescription partition = now.get(target.getKey());
-                                    return partition != null
-                                            && !partition.replicas().equals(target.getValue());
-                                })
+                        .filter(target -> {
+                            PartitionDescription partition = now.get(target.getKey());
+                            return partition != null
+                                    && !partition.replicas().equals(target.getValue());
+                        })
                         .map(Map.Entry::getKey)
                         .toList();
         if (!others.isEmpty()) {

@@ -55,10 +55,8 @@ final class ReassignmentStatus {
             terminal.println(json(targets, now));
         } else {
             terminal.println("Status of partition reassignment:");
-            now.forEach(
-                    (id, partition) ->
-                            terminal.println(
-                                    sentence(id, partition, targets.getOrDefault(id, List.of()))));
+            now.forEach((id, partition) ->
+                    terminal.println(sentence(id, partition, targets.getOrDefault(id, List.of()))));
         }
         if (session.isKafkaTool()) {
             terminal.println("");
@@ -66,13 +64,11 @@ final class ReassignmentStatus {
         }
         boolean done =
                 now.entrySet().stream()
-                        .allMatch(
-                                each ->
-                                        state(
-                                                        each.getValue(),
-                                                        targets.getOrDefault(
-                                                                each.getKey(), List.of()))
-                                                == State.COMPLETED);
+                        .allMatch(each ->
+                                state(
+                                                each.getValue(),
+                                                targets.getOrDefault(each.getKey(), List.of()))
+                                        == State.COMPLETED);
         return done ? ExitCode.OK : ExitCode.UNHEALTHY;
     }
 
@@ -105,17 +101,16 @@ final class ReassignmentStatus {
             SortedMap<TopicPartition, PartitionDescription> now) {
         JsonText json = new JsonText();
         json.beginObject().name("partitions").beginArray();
-        now.forEach(
-                (id, partition) -> {
-                    List<Integer> target = targets.getOrDefault(id, List.of());
-                    json.beginObject();
-                    json.name("topic").value(id.topic());
-                    json.name("partition").value(id.partition());
-                    json.name("state").value(state(partition, target).name());
-                    json.name("replicas").numbers(partition.replicas());
-                    json.name("target").numbers(target);
-                    json.endObject();
-                });
+        now.forEach((id, partition) -> {
+            List<Integer> target = targets.getOrDefault(id, List.of());
+            json.beginObject();
+            json.name("topic").value(id.topic());
+            json.name("partition").value(id.partition());
+            json.name("state").value(state(partition, target).name());
+            json.name("replicas").numbers(partition.replicas());
+            json.name("target").numbers(target);
+            json.endObject();
+        });
         return json.endArray().endObject().toString();
     }
 
@@ -124,10 +119,8 @@ final class ReassignmentStatus {
         topics.forEach(topic -> PartitionLookup.topic(session, topic));
         List<ReassignmentDescription> ongoing =
                 session.await(session.admin().listReassignments()).stream()
-                        .filter(
-                                each ->
-                                        topics.isEmpty()
-                                                || topics.contains(each.partition().topic()))
+                        .filter(each ->
+                                topics.isEmpty() || topics.contains(each.partition().topic()))
                         .toList();
         Terminal terminal = session.terminal();
         switch (session.format()) {

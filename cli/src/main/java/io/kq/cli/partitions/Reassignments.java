@@ -135,14 +135,12 @@ public final class Reassignments {
      */
     public void begin(SortedMap<TopicPartition, List<Integer>> targets, boolean validateOnly) {
         List<Map<TopicPartition, Optional<List<Integer>>>> calls = new ArrayList<>();
-        targets.forEach(
-                (partition, replicas) -> {
-                    if (calls.isEmpty()
-                            || calls.get(calls.size() - 1).size() == PARTITIONS_PER_CALL) {
-                        calls.add(new TreeMap<>());
-                    }
-                    calls.get(calls.size() - 1).put(partition, Optional.of(replicas));
-                });
+        targets.forEach((partition, replicas) -> {
+            if (calls.isEmpty() || calls.get(calls.size() - 1).size() == PARTITIONS_PER_CALL) {
+                calls.add(new TreeMap<>());
+            }
+            calls.get(calls.size() - 1).put(partition, Optional.of(replicas));
+        });
         if (validateOnly || calls.size() > 1) {
             calls.forEach(call -> alter(call, true));
         }
@@ -191,13 +189,12 @@ public final class Reassignments {
             SortedMap<TopicPartition, PartitionDescription> now) {
         List<TopicPartition> busy =
                 changes.keySet().stream()
-                        .filter(
-                                id -> {
-                                    PartitionDescription partition = now.get(id);
-                                    return partition != null
-                                            && !(partition.adding().isEmpty()
-                                                    && partition.removing().isEmpty());
-                                })
+                        .filter(id -> {
+                            PartitionDescription partition = now.get(id);
+                            return partition != null
+                                    && !(partition.adding().isEmpty()
+                                            && partition.removing().isEmpty());
+                        })
                         .toList();
         if (!busy.isEmpty()) {
             throw CommandFailure.of(
@@ -240,23 +237,22 @@ public final class Reassignments {
     private void warnOfTooFewReplicas(SortedMap<TopicPartition, List<Integer>> changes) {
         Map<String, Integer> fewest = new TreeMap<>();
         changes.forEach((id, replicas) -> fewest.merge(id.topic(), replicas.size(), Math::min));
-        fewest.forEach(
-                (topic, replicas) -> {
-                    Map<String, String> set = PartitionLookup.topic(session, topic).configs();
-                    TopicConfig minIsr = TopicConfig.MIN_INSYNC_REPLICAS;
-                    if (set.containsKey(minIsr.key()) && minIsr.number(set) > replicas) {
-                        session.notice(
-                                "WARNING: topic "
-                                        + topic
-                                        + " has "
-                                        + minIsr.key()
-                                        + "="
-                                        + minIsr.number(set)
-                                        + ": with "
-                                        + replicas
-                                        + " replica(s) all writes are rejected.");
-                    }
-                });
+        fewest.forEach((topic, replicas) -> {
+            Map<String, String> set = PartitionLookup.topic(session, topic).configs();
+            TopicConfig minIsr = TopicConfig.MIN_INSYNC_REPLICAS;
+            if (set.containsKey(minIsr.key()) && minIsr.number(set) > replicas) {
+                session.notice(
+                        "WARNING: topic "
+                                + topic
+                                + " has "
+                                + minIsr.key()
+                                + "="
+                                + minIsr.number(set)
+                                + ": with "
+                                + replicas
+                                + " replica(s) all writes are rejected.");
+            }
+        });
     }
 
     private void print(
@@ -303,13 +299,12 @@ public final class Reassignments {
     private static SortedMap<TopicPartition, List<Integer>> replicas(
             SortedMap<TopicPartition, PartitionDescription> partitions) {
         SortedMap<TopicPartition, List<Integer>> replicas = new TreeMap<>();
-        partitions.forEach(
-                (id, partition) ->
-                        replicas.put(
-                                id,
-                                partition.replicas().stream()
-                                        .filter(broker -> !partition.adding().contains(broker))
-                                        .toList()));
+        partitions.forEach((id, partition) ->
+                replicas.put(
+                        id,
+                        partition.replicas().stream()
+                                .filter(broker -> !partition.adding().contains(broker))
+                                .toList()));
         return replicas;
     }
 }

@@ -45,12 +45,11 @@ final class ConsumeLoad {
     /** Reads until there are enough records, or none came for too long, or a signal. */
     ConsumeReport run(List<TopicPartition> partitions) {
         terminal.interrupts()
-                .onInterrupt(
-                        () -> {
-                            stopping = true;
-                            consumer.wakeup();
-                            terminal.interrupts().awaitCommandEnd();
-                        });
+                .onInterrupt(() -> {
+                    stopping = true;
+                    consumer.wakeup();
+                    terminal.interrupts().awaitCommandEnd();
+                });
         Map<TopicPartition, Position> positions = new HashMap<>();
         Position position = plan.fromLatest() ? Position.LATEST : Position.EARLIEST;
         partitions.forEach(partition -> positions.put(partition, position));

@@ -66,11 +66,10 @@ final class ProduceLoad {
     /** Sends all, waits for all. A signal ends it early, with a report of what was sent. */
     ProduceReport run() {
         terminal.interrupts()
-                .onInterrupt(
-                        () -> {
-                            stopping = true;
-                            terminal.interrupts().awaitCommandEnd();
-                        });
+                .onInterrupt(() -> {
+                    stopping = true;
+                    terminal.interrupts().awaitCommandEnd();
+                });
         ProducerRecord[] records = records();
         long start = clock.nanoTime();
         long sent = 0;

@@ -67,12 +67,11 @@ final class RoundTripLoad {
     RoundTripReport run(List<TopicPartition> partitions) {
         Terminal terminal = session.terminal();
         terminal.interrupts()
-                .onInterrupt(
-                        () -> {
-                            stopping = true;
-                            consumer.wakeup();
-                            terminal.interrupts().awaitCommandEnd();
-                        });
+                .onInterrupt(() -> {
+                    stopping = true;
+                    consumer.wakeup();
+                    terminal.interrupts().awaitCommandEnd();
+                });
         Map<TopicPartition, Position> positions = new HashMap<>();
         partitions.forEach(partition -> positions.put(partition, Position.LATEST));
         consumer.assign(positions);

@@ -52,16 +52,12 @@ final class EncodeOptions {
         return new EncodedLines(
                 plain,
                 Optional.ofNullable(keySubject)
-                        .map(
-                                subject ->
-                                        serdes.jsonSerializer(
-                                                new SubjectVersion(subject, SubjectVersion.LATEST),
-                                                "")),
+                        .map(subject ->
+                                serdes.jsonSerializer(
+                                        new SubjectVersion(subject, SubjectVersion.LATEST), "")),
                 Optional.ofNullable(valueSubject)
-                        .map(
-                                subject ->
-                                        serdes.jsonSerializer(
-                                                new SubjectVersion(subject, version),
-                                                valueMessage)));
+                        .map(subject ->
+                                serdes.jsonSerializer(
+                                        new SubjectVersion(subject, version), valueMessage)));
     }
 }

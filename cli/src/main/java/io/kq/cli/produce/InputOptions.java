@@ -167,15 +167,14 @@ final class InputOptions {
     /** The escapes of {@code kq consume -f}, for ASCII. Any other backslash stays. */
     private static String unescaped(String separator) {
         return ESCAPE.matcher(separator)
-                .replaceAll(
-                        escape -> {
-                            String code = escape.group(1);
-                            char character =
-                                    code.length() > 1
-                                            ? (char) Integer.parseInt(code.substring(1), 16)
-                                            : "\n\r\t\0\\".charAt("nrt0\\".indexOf(code));
-                            return Matcher.quoteReplacement(String.valueOf(character));
-                        });
+                .replaceAll(escape -> {
+                    String code = escape.group(1);
+                    char character =
+                            code.length() > 1
+                                    ? (char) Integer.parseInt(code.substring(1), 16)
+                                    : "\n\r\t\0\\".charAt("nrt0\\".indexOf(code));
+                    return Matcher.quoteReplacement(String.valueOf(character));
+                });
     }
 
     private static String filled(Map<String, String> asked, String property, String otherwise) {

@@ -151,12 +151,11 @@ final class ProduceRun {
 
     @SuppressWarnings("FutureReturnValueIgnored")
     private void tellOfFailure(long line, CompletableFuture<RecordMetadata> sent) {
-        sent.whenComplete(
-                (done, failure) -> {
-                    if (failure != null) {
-                        terminal.errorLine("error: line " + line + ": " + failure.getMessage());
-                    }
-                });
+        sent.whenComplete((done, failure) -> {
+            if (failure != null) {
+                terminal.errorLine("error: line " + line + ": " + failure.getMessage());
+            }
+        });
     }
 
     private static void awaitOne(CompletableFuture<RecordMetadata> sent) {

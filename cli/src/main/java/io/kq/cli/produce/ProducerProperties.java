@@ -27,10 +27,8 @@ public final class ProducerProperties {
         ClientProperties properties = session.properties(ClientRole.PRODUCER);
         FOR_APPLICATIONS.stream()
                 .filter(properties.values()::has)
-                .forEach(
-                        key ->
-                                session.notice(
-                                        "WARNING: '" + key + "' has no effect in this command."));
+                .forEach(key ->
+                        session.notice("WARNING: '" + key + "' has no effect in this command."));
         return properties.producer();
     }
 }

@@ -43,9 +43,8 @@ public final class ProfileUseCommand implements Callable<Integer> {
             profiles.use(name);
             session.terminal().println("Using profile " + name + ".");
             ClientSettings.variablesIn(session.terminal().environment())
-                    .forEach(
-                            variable ->
-                                    session.warn(variable + " is set, and overrides the profile."));
+                    .forEach(variable ->
+                            session.warn(variable + " is set, and overrides the profile."));
         }
         return ExitCode.OK;
     }

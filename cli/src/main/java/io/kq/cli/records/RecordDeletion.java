@@ -84,18 +84,17 @@ final class RecordDeletion {
         Map<TopicPartition, Long> starts = offsets(Position.EARLIEST);
         Map<TopicPartition, Long> ends = offsets(Position.LATEST);
         List<PlannedDeletion> plan = new ArrayList<>();
-        asked.forEach(
-                (partition, before) -> {
-                    long end = ends.getOrDefault(partition, 0L);
-                    if (before > end) {
-                        throw outOfRange(partition, before, end);
-                    }
-                    plan.add(
-                            new PlannedDeletion(
-                                    partition,
-                                    starts.getOrDefault(partition, 0L),
-                                    before == KqAdmin.HIGH_WATERMARK ? end : before));
-                });
+        asked.forEach((partition, before) -> {
+            long end = ends.getOrDefault(partition, 0L);
+            if (before > end) {
+                throw outOfRange(partition, before, end);
+            }
+            plan.add(
+                    new PlannedDeletion(
+                            partition,
+                            starts.getOrDefault(partition, 0L),
+                            before == KqAdmin.HIGH_WATERMARK ? end : before));
+        });
         return plan;
     }
 

@@ -33,14 +33,13 @@ final class Arguments {
         return all.stream()
                 .filter(one -> one.name().equalsIgnoreCase(value))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                CommandFailure.usage(
-                                        option
-                                                + ": '"
-                                                + value
-                                                + "' is not one of "
-                                                + all.toString().toLowerCase(Locale.ROOT)));
+                .orElseThrow(() ->
+                        CommandFailure.usage(
+                                option
+                                        + ": '"
+                                        + value
+                                        + "' is not one of "
+                                        + all.toString().toLowerCase(Locale.ROOT)));
     }
 
     /** The number of {@code --schema-version}. */

@@ -55,11 +55,10 @@ final class ImportWriter {
     /** An earlier attempt may have deleted it, and the plan may not know. */
     private CompletableFuture<Integer> delete(SubjectVersion name) {
         return registry.version(name, true)
-                .thenCompose(
-                        stored ->
-                                stored.deleted()
-                                        ? CompletableFuture.completedFuture(name.version())
-                                        : registry.deleteVersion(name, false));
+                .thenCompose(stored ->
+                        stored.deleted()
+                                ? CompletableFuture.completedFuture(name.version())
+                                : registry.deleteVersion(name, false));
     }
 
     private void enterImportMode(boolean force) {

@@ -91,18 +91,13 @@ public final class SchemasConfigCommand implements Callable<Integer> {
         SubjectConfig set =
                 new SubjectConfig(
                         Optional.ofNullable(options.compatibility)
-                                .map(
-                                        level ->
-                                                Arguments.constant(
-                                                        "--compatibility",
-                                                        Compatibility.class,
-                                                        level)),
+                                .map(level ->
+                                        Arguments.constant(
+                                                "--compatibility", Compatibility.class, level)),
                         Optional.ofNullable(options.normalize),
                         Optional.ofNullable(options.mode)
-                                .map(
-                                        mode ->
-                                                Arguments.constant(
-                                                        "--mode", RegistryMode.class, mode)));
+                                .map(mode ->
+                                        Arguments.constant("--mode", RegistryMode.class, mode)));
         try (Session session = Arguments.open(shell, global)) {
             SchemaRegistry registry = session.admin().schemas();
             if (options.reset || !set.equals(SubjectConfig.NONE)) {

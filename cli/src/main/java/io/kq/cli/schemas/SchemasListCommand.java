@@ -100,14 +100,13 @@ public final class SchemasListCommand implements Callable<Integer> {
             return;
         }
         TextTable table = new TextTable("SUBJECT", "TYPE", "VERSION", "ID");
-        subjects.forEach(
-                one ->
-                        table.row(
-                                one.subject(),
-                                one.type().name(),
-                                Integer.toString(one.version()),
-                                Integer.toString(one.id()),
-                                one.deleted() ? "deleted" : ""));
+        subjects.forEach(one ->
+                table.row(
+                        one.subject(),
+                        one.type().name(),
+                        Integer.toString(one.version()),
+                        Integer.toString(one.id()),
+                        one.deleted() ? "deleted" : ""));
         table.print(session.terminal());
     }
 
@@ -130,12 +129,11 @@ public final class SchemasListCommand implements Callable<Integer> {
             return;
         }
         TextTable table = new TextTable("VERSION", "ID");
-        versions.forEach(
-                one ->
-                        table.row(
-                                Integer.toString(one.version()),
-                                Integer.toString(one.id()),
-                                one.isLive() ? "" : "deleted"));
+        versions.forEach(one ->
+                table.row(
+                        Integer.toString(one.version()),
+                        Integer.toString(one.id()),
+                        one.isLive() ? "" : "deleted"));
         table.print(session.terminal());
     }
 }

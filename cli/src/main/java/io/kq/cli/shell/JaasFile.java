@@ -57,15 +57,12 @@ final class JaasFile {
     private static String inline(AppConfigurationEntry module) {
         StringBuilder text = new StringBuilder(module.getLoginModuleName()).append(" required");
         module.getOptions()
-                .forEach(
-                        (name, value) ->
-                                text.append(' ')
-                                        .append(name)
-                                        .append("=\"")
-                                        .append(
-                                                String.valueOf(value)
-                                                        .replaceAll("[\\\\\"]", "\\\\$0"))
-                                        .append('"'));
+                .forEach((name, value) ->
+                        text.append(' ')
+                                .append(name)
+                                .append("=\"")
+                                .append(String.valueOf(value).replaceAll("[\\\\\"]", "\\\\$0"))
+                                .append('"'));
         return text.append(';').toString();
     }
 

@@ -81,14 +81,13 @@ public final class JsonText {
     @CanIgnoreReturnValue
     public JsonText value(double value) {
         boolean number = !Double.isNaN(value) && !Double.isInfinite(value);
-        return step(
-                () -> {
-                    if (number) {
-                        writer.value(Math.round(value * 1e6) / 1e6);
-                    } else {
-                        writer.nullValue();
-                    }
-                });
+        return step(() -> {
+            if (number) {
+                writer.value(Math.round(value * 1e6) / 1e6);
+            } else {
+                writer.nullValue();
+            }
+        });
     }
 
     @CanIgnoreReturnValue

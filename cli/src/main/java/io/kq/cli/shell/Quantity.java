@@ -48,10 +48,9 @@ public final class Quantity {
     /** The same, for an option that must have one. */
     public static Duration duration(String option, String text) {
         return duration(text)
-                .orElseThrow(
-                        () ->
-                                CommandFailure.usage(
-                                        option + ": '" + text + "' is not a duration such as 10s"));
+                .orElseThrow(() ->
+                        CommandFailure.usage(
+                                option + ": '" + text + "' is not a duration such as 10s"));
     }
 
     /** {@code 512B}, {@code 1.2GiB}; {@code -} if not known (negative). */

@@ -193,20 +193,18 @@ public final class Session implements AutoCloseable {
         if (format == OutputFormat.JSON) {
             JsonText json = new JsonText();
             json.beginObject().name(name).beginArray();
-            things.forEachOrdered(
-                    thing -> {
-                        write.accept(json, thing);
-                        terminal().print(json.take());
-                    });
+            things.forEachOrdered(thing -> {
+                write.accept(json, thing);
+                terminal().print(json.take());
+            });
             terminal().println(markStale(json.endArray()).endObject().toString());
             return;
         }
-        things.forEachOrdered(
-                thing -> {
-                    JsonText json = new JsonText();
-                    write.accept(json, thing);
-                    terminal().println(json.toString());
-                });
+        things.forEachOrdered(thing -> {
+            JsonText json = new JsonText();
+            write.accept(json, thing);
+            terminal().println(json.toString());
+        });
     }
 
     /** Runs a read that prints a node's copy of the metadata, and warns if that may be stale. */

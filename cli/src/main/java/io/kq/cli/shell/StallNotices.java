@@ -61,13 +61,12 @@ public final class StallNotices {
             say(ended, partition -> String.format(Locale.ROOT, over, partition));
         }
         Map<ErrorCode, List<Map.Entry<TopicPartition, Stall>>> news = new LinkedHashMap<>();
-        stalls.forEach(
-                (partition, stall) -> {
-                    if (stall.lasts().compareTo(TELL_AFTER) >= 0 && told.add(partition)) {
-                        news.computeIfAbsent(stall.why().code(), code -> new ArrayList<>())
-                                .add(Map.entry(partition, stall));
-                    }
-                });
+        stalls.forEach((partition, stall) -> {
+            if (stall.lasts().compareTo(TELL_AFTER) >= 0 && told.add(partition)) {
+                news.computeIfAbsent(stall.why().code(), code -> new ArrayList<>())
+                        .add(Map.entry(partition, stall));
+            }
+        });
         news.values().forEach(alike -> say(alike, one -> warning(one.getKey(), one.getValue())));
     }
 

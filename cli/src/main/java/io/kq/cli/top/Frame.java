@@ -62,15 +62,14 @@ record Frame(
             double seconds = (now.uptimeMillis() - then.uptimeMillis()) / 1000.0;
             byNode.put(now.nodeId(), Rates.between(then.total(), now.total(), seconds));
             now.topics()
-                    .forEach(
-                            (name, traffic) ->
-                                    byTopic.merge(
-                                            name,
-                                            Rates.between(
-                                                    then.topics().getOrDefault(name, Traffic.NONE),
-                                                    traffic,
-                                                    seconds),
-                                            Rates::plus));
+                    .forEach((name, traffic) ->
+                            byTopic.merge(
+                                    name,
+                                    Rates.between(
+                                            then.topics().getOrDefault(name, Traffic.NONE),
+                                            traffic,
+                                            seconds),
+                                    Rates::plus));
         }
         List<Node> nodes = new ArrayList<>();
         for (BrokerDescription node : after.cluster().brokers()) {
@@ -99,17 +98,16 @@ record Frame(
         double seconds = (after.nanos() - before.nanos()) / 1e9;
         List<Group> groups = new ArrayList<>();
         after.groups()
-                .forEach(
-                        (name, now) -> {
-                            Sample.Group then = before.groups().getOrDefault(name, now);
-                            groups.add(
-                                    new Group(
-                                            name,
-                                            now.state(),
-                                            now.memberCount(),
-                                            now.lag(),
-                                            growth(then.lag(), now.lag(), seconds)));
-                        });
+                .forEach((name, now) -> {
+                    Sample.Group then = before.groups().getOrDefault(name, now);
+                    groups.add(
+                            new Group(
+                                    name,
+                                    now.state(),
+                                    now.memberCount(),
+                                    now.lag(),
+                                    growth(then.lag(), now.lag(), seconds)));
+                });
         return groups;
     }
 

@@ -35,11 +35,10 @@ final class FrameJson {
         json.name("state").value(node.state().name());
         json.name("leaderCount").value(node.leaderCount());
         node.rates()
-                .ifPresent(
-                        rates -> {
-                            json.name("rates");
-                            write(json, rates);
-                        });
+                .ifPresent(rates -> {
+                    json.name("rates");
+                    write(json, rates);
+                });
         json.endObject();
     }
 

@@ -111,15 +111,14 @@ final class Sampler {
             }
         }
         Map<String, OptionalLong> backlogs = new HashMap<>();
-        asked.forEach(
-                (name, answer) ->
-                        backlogs.put(
-                                name,
-                                told(answer).stream()
-                                        .flatMap(group -> group.partitions().stream())
-                                        .mapToLong(ShareGroupDescription.Partition::backlog)
-                                        .filter(backlog -> backlog >= 0)
-                                        .reduce(Long::sum)));
+        asked.forEach((name, answer) ->
+                backlogs.put(
+                        name,
+                        told(answer).stream()
+                                .flatMap(group -> group.partitions().stream())
+                                .mapToLong(ShareGroupDescription.Partition::backlog)
+                                .filter(backlog -> backlog >= 0)
+                                .reduce(Long::sum)));
         return backlogs;
     }
 

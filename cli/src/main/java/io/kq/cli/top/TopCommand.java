@@ -84,12 +84,11 @@ public final class TopCommand implements Callable<Integer> {
         }
         Order order =
                 Order.named(options.sort)
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.usage(
-                                                "--sort: '"
-                                                        + options.sort
-                                                        + "' is not one of: in, out, name"));
+                        .orElseThrow(() ->
+                                CommandFailure.usage(
+                                        "--sort: '"
+                                                + options.sort
+                                                + "' is not one of: in, out, name"));
         try (Session session =
                 Session.open(
                         shell, global, OutputFormat.TABLE, OutputFormat.JSON, OutputFormat.JSONL)) {

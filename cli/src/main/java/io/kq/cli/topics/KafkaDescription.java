@@ -23,9 +23,8 @@ record KafkaDescription(Session session, DescribeFilter filter) {
         }
         if (!filter.withOverrides) {
             topic.partitions()
-                    .forEach(
-                            partition ->
-                                    session.terminal().println(partitionLine(topic, partition)));
+                    .forEach(partition ->
+                            session.terminal().println(partitionLine(topic, partition)));
         }
     }
 

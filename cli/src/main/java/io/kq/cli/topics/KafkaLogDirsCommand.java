@@ -108,10 +108,8 @@ public final class KafkaLogDirsCommand implements Callable<Integer> {
     private void write(Session session, JsonText json, BrokerDescription broker) {
         List<ReplicaDescription> replicas =
                 session.await(session.admin().listReplicas(broker.id(), List.of())).stream()
-                        .filter(
-                                replica ->
-                                        topics.isEmpty()
-                                                || topics.contains(replica.partition().topic()))
+                        .filter(replica ->
+                                topics.isEmpty() || topics.contains(replica.partition().topic()))
                         .toList();
         json.beginObject().name("broker").value(broker.id()).name("logDirs").beginArray();
         for (DirectoryDescription directory : broker.directories()) {

@@ -131,11 +131,9 @@ public final class OffsetsCommand implements Callable<Integer> {
             }
             Stream<Map.Entry<TopicPartition, Long>> found =
                     batches(asked)
-                            .map(
-                                    batch ->
-                                            new TreeMap<>(
-                                                    session.await(
-                                                            lookup.find(session.admin(), batch))))
+                            .map(batch ->
+                                    new TreeMap<>(
+                                            session.await(lookup.find(session.admin(), batch))))
                             .flatMap(offsets -> offsets.entrySet().stream())
                             .filter(offset -> offset.getValue() >= 0);
             print(session, session.isKafkaTool() ? found.sorted(KAFKA_ORDER) : found);
@@ -225,14 +223,13 @@ public final class OffsetsCommand implements Callable<Integer> {
                             offsets,
                             (json, one) -> write(json, one.getKey(), one.getValue()));
             case TABLE, WIDE, NAME ->
-                    offsets.forEach(
-                            one ->
-                                    terminal.println(
-                                            one.getKey().topic()
-                                                    + ":"
-                                                    + one.getKey().partition()
-                                                    + ":"
-                                                    + one.getValue()));
+                    offsets.forEach(one ->
+                            terminal.println(
+                                    one.getKey().topic()
+                                            + ":"
+                                            + one.getKey().partition()
+                                            + ":"
+                                            + one.getValue()));
         }
     }
 

@@ -11,8 +11,8 @@ import io.kq.cli.shell.TextTable;
 import io.kq.client.admin.ClusterDescription.BrokerDescription;
 import io.kq.client.admin.ReplicaDescription;
 import io.kq.client.admin.TopicDescription;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -69,13 +69,10 @@ public final class ReplicasCommand implements Callable<Integer> {
             List<String> topics = topics(session);
             Stream<ReplicaDescription> replicas =
                     brokers(session).stream()
-                            .flatMap(
-                                    broker ->
-                                            session
-                                                    .await(
-                                                            session.admin()
-                                                                    .listReplicas(broker, topics))
-                                                    .stream());
+                            .flatMap(broker ->
+                                    session
+                                            .await(session.admin().listReplicas(broker, topics))
+                                            .stream());
             if (session.format().isJson()) {
                 session.printJson("replicas", replicas, ReplicasCommand::write);
             } else {

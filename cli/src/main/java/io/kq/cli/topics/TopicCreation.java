@@ -71,13 +71,12 @@ final class TopicCreation {
 
     private NewTopic newTopic(String name, PartitionOptions partitions) {
         TopicName.problem(name)
-                .ifPresent(
-                        problem -> {
-                            throw CommandFailure.of(
-                                            ErrorCode.INVALID_TOPIC_NAME,
-                                            "Invalid --topic: " + problem + ".")
-                                    .next("choose a name such as " + legal(name));
-                        });
+                .ifPresent(problem -> {
+                    throw CommandFailure.of(
+                                    ErrorCode.INVALID_TOPIC_NAME,
+                                    "Invalid --topic: " + problem + ".")
+                            .next("choose a name such as " + legal(name));
+                });
         List<List<Integer>> assignments = partitions.assignments();
         if (!assignments.isEmpty() && (partitions.count != null || replicationFactor != null)) {
             throw CommandFailure.usage(

@@ -61,10 +61,8 @@ final class TopicDeletion {
                     terminal.println(
                             object(json -> json.name("deleted").array(deleted, json::value)));
             case JSONL ->
-                    deleted.forEach(
-                            name ->
-                                    terminal.println(
-                                            object(json -> json.name("deleted").value(name))));
+                    deleted.forEach(name ->
+                            terminal.println(object(json -> json.name("deleted").value(name))));
             case NAME -> deleted.forEach(terminal::println);
             case TABLE, WIDE ->
                     deleted.forEach(name -> session.reportChange("Deleted topic " + name + "."));

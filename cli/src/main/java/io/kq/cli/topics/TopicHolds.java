@@ -55,12 +55,11 @@ record TopicHolds(Map<Integer, List<HoldDescription>> byPartition) {
             line.append(
                     hold.name().isEmpty() ? hold.kind() : hold.kind() + " " + oneLine(hold.name()));
             hold.offset()
-                    .ifPresent(
-                            offset ->
-                                    line.append("\tHeldOffset: ")
-                                            .append(offset < 0 ? "unknown" : Long.toString(offset))
-                                            .append("\tHeldBytes: ")
-                                            .append(hold.bytes()));
+                    .ifPresent(offset ->
+                            line.append("\tHeldOffset: ")
+                                    .append(offset < 0 ? "unknown" : Long.toString(offset))
+                                    .append("\tHeldBytes: ")
+                                    .append(hold.bytes()));
             if (!hold.release().isEmpty()) {
                 line.append("\tRelease: ").append(oneLine(hold.release()));
             }

@@ -148,10 +148,8 @@ final class TopicSelection {
 
     private static Stream<TopicDescription> describe(Session session, List<String> names) {
         return IntStream.iterate(0, from -> from < names.size(), from -> from + DESCRIBED_AT_ONCE)
-                .mapToObj(
-                        from ->
-                                names.subList(
-                                        from, Math.min(names.size(), from + DESCRIBED_AT_ONCE)))
+                .mapToObj(from ->
+                        names.subList(from, Math.min(names.size(), from + DESCRIBED_AT_ONCE)))
                 .map(batch -> session.await(session.admin().describeTopics(batch)))
                 .flatMap(batch -> new TreeMap<>(batch).values().stream());
     }

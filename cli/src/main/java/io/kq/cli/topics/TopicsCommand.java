@@ -111,13 +111,12 @@ public final class TopicsCommand implements Callable<Integer> {
             } else if (action.list) {
                 session.showMetadata(() -> TopicListing.print(session, selection));
             } else if (action.describe) {
-                session.showMetadata(
-                        () ->
-                                DescribedTopics.print(
-                                        session,
-                                        selection.require(session),
-                                        filter,
-                                        selection.topic != null));
+                session.showMetadata(() ->
+                        DescribedTopics.print(
+                                session,
+                                selection.require(session),
+                                filter,
+                                selection.topic != null));
             } else if (action.alter) {
                 String typed = topicFor("--alter");
                 new TopicAlteration(session, partitions)

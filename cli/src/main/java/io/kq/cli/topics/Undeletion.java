@@ -154,10 +154,8 @@ final class Undeletion {
 
     private void explain(Session session, DeletedTopicDescription details) {
         details.pointAt()
-                .ifPresent(
-                        point ->
-                                session.notice(
-                                        "It is a copy from the restore point of " + point + "."));
+                .ifPresent(point ->
+                        session.notice("It is a copy from the restore point of " + point + "."));
         int groups = noPositions ? 0 : details.groupCount();
         if (groups > 0) {
             session.notice(

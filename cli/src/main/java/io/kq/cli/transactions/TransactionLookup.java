@@ -42,17 +42,12 @@ public final class TransactionLookup {
     public static CompletableFuture<Optional<ProducerDescription>> openAt(
             KqAdmin admin, TopicPartition partition, long startOffset) {
         return admin.listProducers(partition)
-                .thenApply(
-                        all ->
-                                all.stream()
-                                        .filter(
-                                                one ->
-                                                        one.transactionStartOffset().stream()
-                                                                .anyMatch(
-                                                                        start ->
-                                                                                start
-                                                                                        == startOffset))
-                                        .findFirst());
+                .thenApply(all ->
+                        all.stream()
+                                .filter(one ->
+                                        one.transactionStartOffset().stream()
+                                                .anyMatch(start -> start == startOffset))
+                                .findFirst());
     }
 
     /**
@@ -63,20 +58,17 @@ public final class TransactionLookup {
             KqAdmin admin, ProducerDescription producer) {
         return admin.listTransactions(
                         new TransactionFilter(OPEN_STATES, Set.of(producer.producerId()), ""))
-                .thenCompose(
-                        found ->
-                                found.isEmpty()
-                                        ? CompletableFuture.completedFuture(Optional.empty())
-                                        : admin.describeTransaction(found.get(0).transactionalId())
-                                                .thenApply(
-                                                        open ->
-                                                                Optional.of(open)
-                                                                        .filter(
-                                                                                one ->
-                                                                                        one.partitions()
-                                                                                                .contains(
-                                                                                                        producer
-                                                                                                                .partition()))));
+                .thenCompose(found ->
+                        found.isEmpty()
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : admin.describeTransaction(found.get(0).transactionalId())
+                                        .thenApply(open ->
+                                                Optional.of(open)
+                                                        .filter(one ->
+                                                                one.partitions()
+                                                                        .contains(
+                                                                                producer
+                                                                                        .partition()))));
     }
 
     /** A command about an id, quoted for a shell. */

@@ -130,16 +130,15 @@ public final class TransactionsAbortCommand implements Callable<Integer> {
         String where = "at offset " + startOffset + " of " + partition;
         ProducerDescription producer =
                 session.await(TransactionLookup.openAt(session.admin(), partition, startOffset))
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.of(
-                                                        ErrorCode.INVALID_TXN_STATE,
-                                                        "No open transaction starts " + where + ".")
-                                                .next(
-                                                        "kq describe-producers --topic "
-                                                                + partition.topic()
-                                                                + " --partition "
-                                                                + partition.partition()));
+                        .orElseThrow(() ->
+                                CommandFailure.of(
+                                                ErrorCode.INVALID_TXN_STATE,
+                                                "No open transaction starts " + where + ".")
+                                        .next(
+                                                "kq describe-producers --topic "
+                                                        + partition.topic()
+                                                        + " --partition "
+                                                        + partition.partition()));
         Optional<TransactionDescription> known =
                 session.await(TransactionLookup.coordinated(session.admin(), producer));
         if (known.isPresent()) {

@@ -46,13 +46,12 @@ final class PasswordOptions {
         }
         return List.of(
                 ScramMechanism.named(name.toUpperCase(Locale.ROOT))
-                        .orElseThrow(
-                                () ->
-                                        CommandFailure.usage(
-                                                "--mechanism: '"
-                                                        + name
-                                                        + "' is not SCRAM-SHA-256 or"
-                                                        + " SCRAM-SHA-512")));
+                        .orElseThrow(() ->
+                                CommandFailure.usage(
+                                        "--mechanism: '"
+                                                + name
+                                                + "' is not SCRAM-SHA-256 or"
+                                                + " SCRAM-SHA-512")));
     }
 
     /** Reads the password, and hashes it for each mechanism. */

@@ -176,11 +176,10 @@ class ClusterBalanceCommandTest {
                         "--limit 1001",
                         "--no-wait",
                         "--run --limit 5")
-                .forEach(
-                        options ->
-                                assertThat(run("cluster balance " + options).exitCode())
-                                        .as(options)
-                                        .isEqualTo(ExitCode.USAGE));
+                .forEach(options ->
+                        assertThat(run("cluster balance " + options).exitCode())
+                                .as(options)
+                                .isEqualTo(ExitCode.USAGE));
         assertThat(balancer.commands()).isEmpty();
     }
 

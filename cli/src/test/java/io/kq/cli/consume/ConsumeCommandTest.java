@@ -232,13 +232,10 @@ class ConsumeCommandTest {
 
     @Test
     void readsPartitionsThatAreAddedMeanwhileFromTheirBeginning() {
-        cluster.atNextPoll(
-                () -> {
-                    CommandRun.against(cluster).run("topics --alter -t first_topic --partitions 5");
-                    CommandRun.against(cluster)
-                            .input("new\n")
-                            .run("produce -t first_topic --partition 4");
-                });
+        cluster.atNextPoll(() -> {
+            CommandRun.against(cluster).run("topics --alter -t first_topic --partitions 5");
+            CommandRun.against(cluster).input("new\n").run("produce -t first_topic --partition 4");
+        });
         CommandRun run =
                 CommandRun.against(cluster)
                         .clock(new SteppingClock())

@@ -62,15 +62,12 @@ class LastRecordsTest {
     private static List<ConsumerRecord> within(
             List<ConsumerRecord> all, Map<TopicPartition, Range> ranges) {
         return all.stream()
-                .filter(
-                        record -> {
-                            Range range =
-                                    ranges.getOrDefault(
-                                            new TopicPartition("t", record.partition()),
-                                            new Range(0, 0));
-                            return record.offset() >= range.start()
-                                    && record.offset() < range.end();
-                        })
+                .filter(record -> {
+                    Range range =
+                            ranges.getOrDefault(
+                                    new TopicPartition("t", record.partition()), new Range(0, 0));
+                    return record.offset() >= range.start() && record.offset() < range.end();
+                })
                 .toList();
     }
 }

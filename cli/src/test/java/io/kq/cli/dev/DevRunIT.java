@@ -103,14 +103,13 @@ class DevRunIT {
 
     private void startAndAwait(DevRun.Wish wish) {
         CompletableFuture<Void> started =
-                CompletableFuture.runAsync(
-                        () -> {
-                            try (DevDirectory directory = DevDirectory.open(data())) {
-                                newRun().run(directory, wish);
-                            } catch (Exception e) {
-                                throw new IllegalStateException(e);
-                            }
-                        });
+                CompletableFuture.runAsync(() -> {
+                    try (DevDirectory directory = DevDirectory.open(data())) {
+                        newRun().run(directory, wish);
+                    } catch (Exception e) {
+                        throw new IllegalStateException(e);
+                    }
+                });
         run = started;
         eventually(
                 "it is ready",

@@ -107,12 +107,11 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public CompletableFuture<Void> deleteTopic(String name) {
-        return answer(
-                () -> {
-                    cluster.topic(name);
-                    cluster.removeTopic(name);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.topic(name);
+            cluster.removeTopic(name);
+            return null;
+        });
     }
 
     @Override
@@ -134,53 +133,46 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Map<String, TopicDescription>> describeTopics(
             Collection<String> names) {
-        return answer(
-                () ->
-                        cluster.topics().stream()
-                                .filter(topic -> names.contains(topic.name()))
-                                .collect(
-                                        Collectors.toMap(
-                                                TopicDescription::name, Function.identity())));
+        return answer(() ->
+                cluster.topics().stream()
+                        .filter(topic -> names.contains(topic.name()))
+                        .collect(Collectors.toMap(TopicDescription::name, Function.identity())));
     }
 
     @Override
     public CompletableFuture<ClusterDescription> describeCluster() {
-        return answer(
-                () ->
-                        new ClusterDescription(
-                                FakeCluster.CLUSTER_ID,
-                                0,
-                                12,
-                                cluster.brokers(),
-                                cluster.quorum(),
-                                cluster.topicNames().size()));
+        return answer(() ->
+                new ClusterDescription(
+                        FakeCluster.CLUSTER_ID,
+                        0,
+                        12,
+                        cluster.brokers(),
+                        cluster.quorum(),
+                        cluster.topicNames().size()));
     }
 
     @Override
     public CompletableFuture<ClusterDescription.Health> health() {
-        return answer(
-                () -> {
-                    List<String> problems = new ArrayList<>();
-                    if (cluster.quorum().leader() < 0) {
-                        problems.add("No active controller is known: nothing can be changed.");
-                    }
-                    for (BrokerDescription broker : cluster.brokers()) {
-                        if (!broker.up()) {
-                            problems.add("Broker " + broker.id() + " is down.");
-                        }
-                        broker.directories().stream()
-                                .filter(directory -> directory.state() == DirectoryState.FULL)
-                                .forEach(
-                                        full ->
-                                                problems.add(
-                                                        "Data directory %s of broker %s is full: it takes no writes."
-                                                                .formatted(
-                                                                        full.path(), broker.id())));
-                    }
-                    boolean allUp = cluster.brokers().stream().allMatch(BrokerDescription::up);
-                    return new ClusterDescription.Health(
-                            problems.isEmpty(), problems, 30, 0, allUp ? 0 : 10, 0);
-                });
+        return answer(() -> {
+            List<String> problems = new ArrayList<>();
+            if (cluster.quorum().leader() < 0) {
+                problems.add("No active controller is known: nothing can be changed.");
+            }
+            for (BrokerDescription broker : cluster.brokers()) {
+                if (!broker.up()) {
+                    problems.add("Broker " + broker.id() + " is down.");
+                }
+                broker.directories().stream()
+                        .filter(directory -> directory.state() == DirectoryState.FULL)
+                        .forEach(full ->
+                                problems.add(
+                                        "Data directory %s of broker %s is full: it takes no writes."
+                                                .formatted(full.path(), broker.id())));
+            }
+            boolean allUp = cluster.brokers().stream().allMatch(BrokerDescription::up);
+            return new ClusterDescription.Health(
+                    problems.isEmpty(), problems, 30, 0, allUp ? 0 : 10, 0);
+        });
     }
 
     /** Like a node of an older version, unless the test gave a report. */
@@ -228,14 +220,12 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Map<TopicPartition, Long>> listOffsets(
             Map<TopicPartition, Position> positions) {
-        return answer(
-                () -> {
-                    Map<TopicPartition, Long> offsets = new HashMap<>();
-                    positions.forEach(
-                            (partition, position) ->
-                                    offsets.put(partition, offset(partition, position)));
-                    return offsets;
-                });
+        return answer(() -> {
+            Map<TopicPartition, Long> offsets = new HashMap<>();
+            positions.forEach(
+                    (partition, position) -> offsets.put(partition, offset(partition, position)));
+            return offsets;
+        });
     }
 
     private long offset(TopicPartition partition, Position position) {
@@ -259,16 +249,12 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Map<TopicPartition, DeletionOutcome>> deleteRecords(
             Map<TopicPartition, Long> beforeOffsets) {
-        return answer(
-                () -> {
-                    Map<TopicPartition, DeletionOutcome> outcomes = new HashMap<>();
-                    beforeOffsets.forEach(
-                            (partition, offset) ->
-                                    outcomes.put(
-                                            partition,
-                                            cluster.operator().deleteBefore(partition, offset)));
-                    return outcomes;
-                });
+        return answer(() -> {
+            Map<TopicPartition, DeletionOutcome> outcomes = new HashMap<>();
+            beforeOffsets.forEach((partition, offset) ->
+                    outcomes.put(partition, cluster.operator().deleteBefore(partition, offset)));
+            return outcomes;
+        });
     }
 
     @Override
@@ -322,14 +308,13 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public CompletableFuture<ClusterBackup> exportMetadata() {
-        return answer(
-                () ->
-                        new ClusterBackup(
-                                FakeCluster.CLUSTER_ID,
-                                1,
-                                ClusterBackup.Rules.NONE,
-                                cluster.topics().stream().map(FakeAdmin::backedUp).toList(),
-                                List.of()));
+        return answer(() ->
+                new ClusterBackup(
+                        FakeCluster.CLUSTER_ID,
+                        1,
+                        ClusterBackup.Rules.NONE,
+                        cluster.topics().stream().map(FakeAdmin::backedUp).toList(),
+                        List.of()));
     }
 
     private static ClusterBackup.Topic backedUp(TopicDescription topic) {
@@ -351,11 +336,10 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public CompletableFuture<Void> resumeBroker(int brokerId) {
-        return answer(
-                () -> {
-                    cluster.operator().resume(brokerId);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.operator().resume(brokerId);
+            return null;
+        });
     }
 
     @Override
@@ -400,11 +384,10 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public CompletableFuture<Void> deleteGroup(String group) {
-        return answer(
-                () -> {
-                    cluster.groups().delete(group);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.groups().delete(group);
+            return null;
+        });
     }
 
     @Override
@@ -416,11 +399,10 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Void> setGroupOffsets(
             String group, Map<TopicPartition, GroupOffset> offsets, boolean validateOnly) {
-        return answer(
-                () -> {
-                    cluster.groups().set(group, offsets, validateOnly);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.groups().set(group, offsets, validateOnly);
+            return null;
+        });
     }
 
     @Override
@@ -444,11 +426,10 @@ final class FakeAdmin implements KqAdmin {
     @Override
     public CompletableFuture<Void> alterQuotaValues(
             QuotaEntity entity, Map<String, Optional<Double>> changes, boolean validateOnly) {
-        return answer(
-                () -> {
-                    cluster.operator().quotas().alter(entity, changes, validateOnly);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.operator().quotas().alter(entity, changes, validateOnly);
+            return null;
+        });
     }
 
     @Override
@@ -462,13 +443,12 @@ final class FakeAdmin implements KqAdmin {
             Collection<ScramCredential> set,
             Collection<ScramMechanism> deleted,
             boolean validateOnly) {
-        return answer(
-                () -> {
-                    if (!validateOnly) {
-                        cluster.operator().users().alter(user, set, deleted);
-                    }
-                    return null;
-                });
+        return answer(() -> {
+            if (!validateOnly) {
+                cluster.operator().users().alter(user, set, deleted);
+            }
+            return null;
+        });
     }
 
     @Override
@@ -483,11 +463,10 @@ final class FakeAdmin implements KqAdmin {
 
     @Override
     public CompletableFuture<Void> unregisterBroker(int brokerId) {
-        return answer(
-                () -> {
-                    cluster.operator().unregister(brokerId);
-                    return null;
-                });
+        return answer(() -> {
+            cluster.operator().unregister(brokerId);
+            return null;
+        });
     }
 
     @Override
@@ -498,13 +477,11 @@ final class FakeAdmin implements KqAdmin {
     public CompletableFuture<TopicPage> listTopicPage(String pageToken) {
         int from = pageToken.isEmpty() ? 0 : Integer.parseInt(pageToken);
         return listTopics()
-                .thenApply(
-                        all -> {
-                            int to = Math.min(all.size(), from + 2);
-                            return new TopicPage(
-                                    all.subList(from, to),
-                                    to < all.size() ? Integer.toString(to) : "");
-                        });
+                .thenApply(all -> {
+                    int to = Math.min(all.size(), from + 2);
+                    return new TopicPage(
+                            all.subList(from, to), to < all.size() ? Integer.toString(to) : "");
+                });
     }
 
     @Override

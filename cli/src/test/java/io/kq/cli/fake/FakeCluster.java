@@ -198,9 +198,8 @@ public final class FakeCluster implements Clients {
     synchronized void configure(String name, Map<String, Optional<String>> changes) {
         TopicDescription old = topic(name);
         Map<String, String> configs = new TreeMap<>(old.configs());
-        changes.forEach(
-                (key, value) ->
-                        value.ifPresentOrElse(v -> configs.put(key, v), () -> configs.remove(key)));
+        changes.forEach((key, value) ->
+                value.ifPresentOrElse(v -> configs.put(key, v), () -> configs.remove(key)));
         topics.put(
                 name,
                 new TopicDescription(
@@ -244,11 +243,9 @@ public final class FakeCluster implements Clients {
         return brokers.stream()
                 .filter(b -> b.id() == id)
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.BROKER_NOT_FOUND,
-                                        "No broker has the id " + id + "."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.BROKER_NOT_FOUND, "No broker has the id " + id + "."));
     }
 
     synchronized void setDraining(int id, boolean draining) {

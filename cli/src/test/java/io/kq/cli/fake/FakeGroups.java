@@ -26,12 +26,11 @@ public final class FakeGroups {
             List<GroupDescription.Member> members,
             Map<TopicPartition, Long> committed) {
         SortedMap<TopicPartition, GroupDescription.Offset> offsets = new TreeMap<>();
-        committed.forEach(
-                (partition, offset) ->
-                        offsets.put(
-                                partition,
-                                new GroupDescription.Offset(
-                                        offset, OptionalInt.empty(), "", Instant.EPOCH)));
+        committed.forEach((partition, offset) ->
+                offsets.put(
+                        partition,
+                        new GroupDescription.Offset(
+                                offset, OptionalInt.empty(), "", Instant.EPOCH)));
         groups.put(
                 name,
                 new GroupDescription(

@@ -297,10 +297,9 @@ public final class FakeOperator {
     AclsCreated createAcls(Collection<AclBinding> bindings, boolean validateOnly) {
         for (AclBinding binding : bindings) {
             binding.problem()
-                    .ifPresent(
-                            problem -> {
-                                throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem);
-                            });
+                    .ifPresent(problem -> {
+                        throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem);
+                    });
         }
         AclRules after = acls.with(bindings, List.of());
         int count = after.bindings().size() - acls.bindings().size();
@@ -316,10 +315,8 @@ public final class FakeOperator {
 
     public List<AclBinding> listAcls(Collection<AclFilter> filters) {
         return acls.bindings().stream()
-                .filter(
-                        binding ->
-                                filters.isEmpty()
-                                        || filters.stream().anyMatch(each -> each.test(binding)))
+                .filter(binding ->
+                        filters.isEmpty() || filters.stream().anyMatch(each -> each.test(binding)))
                 .toList();
     }
 

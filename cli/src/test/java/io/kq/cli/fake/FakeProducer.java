@@ -43,14 +43,13 @@ final class FakeProducer implements KqProducer {
     public void send(ProducerRecord record, SendCallback callback) {
         var _ =
                 send(record)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure == null) {
-                                        callback.onAcknowledged(done.partition(), done.offset());
-                                    } else {
-                                        callback.onFailed((RejectedException) failure);
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure == null) {
+                                callback.onAcknowledged(done.partition(), done.offset());
+                            } else {
+                                callback.onFailed((RejectedException) failure);
+                            }
+                        });
     }
 
     @Override

@@ -19,17 +19,15 @@ final class FakeQuotas {
             return;
         }
         Map<String, Double> its = quotas.computeIfAbsent(entity, e -> new TreeMap<>());
-        changes.forEach(
-                (name, rate) ->
-                        rate.ifPresentOrElse(r -> its.put(name, r), () -> its.remove(name)));
+        changes.forEach((name, rate) ->
+                rate.ifPresentOrElse(r -> its.put(name, r), () -> its.remove(name)));
     }
 
     List<Quota> list() {
         return quotas.entrySet().stream()
-                .flatMap(
-                        of ->
-                                of.getValue().entrySet().stream()
-                                        .map(q -> new Quota(of.getKey(), q.getKey(), q.getValue())))
+                .flatMap(of ->
+                        of.getValue().entrySet().stream()
+                                .map(q -> new Quota(of.getKey(), q.getKey(), q.getValue())))
                 .toList();
     }
 }

@@ -22,15 +22,11 @@ public final class FakeUsers {
 
     List<ScramCredentialInfo> list() {
         return users.entrySet().stream()
-                .flatMap(
-                        user ->
-                                user.getValue().values().stream()
-                                        .map(
-                                                one ->
-                                                        new ScramCredentialInfo(
-                                                                user.getKey(),
-                                                                one.mechanism(),
-                                                                one.iterations())))
+                .flatMap(user ->
+                        user.getValue().values().stream()
+                                .map(one ->
+                                        new ScramCredentialInfo(
+                                                user.getKey(), one.mechanism(), one.iterations())))
                 .toList();
     }
 

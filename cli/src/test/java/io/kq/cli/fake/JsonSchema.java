@@ -85,14 +85,13 @@ public final class JsonSchema {
     private void checkEach(JsonObject rules, JsonElement value, String path, List<String> found) {
         value.getAsJsonObject()
                 .entrySet()
-                .forEach(
-                        member -> {
-                            JsonObject rule = rules.getAsJsonObject(member.getKey());
-                            if (rule != null) {
-                                String name = path + "." + member.getKey();
-                                check(rule, member.getValue(), name, found);
-                            }
-                        });
+                .forEach(member -> {
+                    JsonObject rule = rules.getAsJsonObject(member.getKey());
+                    if (rule != null) {
+                        String name = path + "." + member.getKey();
+                        check(rule, member.getValue(), name, found);
+                    }
+                });
     }
 
     private JsonObject definition(String reference) {

@@ -49,11 +49,8 @@ class ListFileTest {
                 "{|it ends too early"
             })
     void errorNamesTheLineAndTheCause(String rest, String cause) {
-        assertThatThrownBy(
-                        () ->
-                                read(
-                                        ("{\"partitions\":[" + ITEM + ",\r" + rest)
-                                                .getBytes(ISO_8859_1)))
+        assertThatThrownBy(() ->
+                        read(("{\"partitions\":[" + ITEM + ",\r" + rest).getBytes(ISO_8859_1)))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContainingAll("f.json line 2: ", cause);
     }

@@ -109,15 +109,14 @@ class RollPolicySimulationTest {
         List<Pod> pods =
                 slots.stream()
                         .filter(slot -> slot.exists)
-                        .map(
-                                slot ->
-                                        new Pod(
-                                                "pod-" + slot.id,
-                                                slot.id,
-                                                "",
-                                                "",
-                                                slot.revision != target,
-                                                slot.state))
+                        .map(slot ->
+                                new Pod(
+                                        "pod-" + slot.id,
+                                        slot.id,
+                                        "",
+                                        "",
+                                        slot.revision != target,
+                                        slot.state))
                         .toList();
         return RollPolicy.next(
                 List.of(set(slots.subList(0, 4), true), set(slots.subList(4, 7), true)), pods);

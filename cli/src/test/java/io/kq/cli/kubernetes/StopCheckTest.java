@@ -25,14 +25,11 @@ class StopCheckTest {
     /** Commands that are not listed fail. */
     private static Optional<String> objection(Pod pod, Map<String, String> succeeding) {
         StopCheck check =
-                new StopCheck(
-                        (asked, words) -> {
-                            assertThat(asked).isEqualTo(READY);
-                            String out = succeeding.get(String.join(" ", words));
-                            return out == null
-                                    ? new Output(10, "DEGRADED", "")
-                                    : new Output(0, out, "");
-                        });
+                new StopCheck((asked, words) -> {
+                    assertThat(asked).isEqualTo(READY);
+                    String out = succeeding.get(String.join(" ", words));
+                    return out == null ? new Output(10, "DEGRADED", "") : new Output(0, out, "");
+                });
         return check.objection(pod, List.of(UNREADY, READY));
     }
 

@@ -68,16 +68,19 @@ record KafkaLog(Path directory) {
     static byte[] record(int type, Object... fields) {
         ByteBuffer out = ByteBuffer.allocate(512).put(new byte[] {1, (byte) type, 0});
         for (Object field : fields) {
-switch (field) {
-case Byte number -> out.put(number);
-case Integer number -> out.putInt(number);
-case Double number -> out.putDouble(number);
-case UUID id -> out.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-default -> {
-byte[] bytes = field instanceof String text ? text.getBytes(UTF_8) : (byte[]) field;
-out.put((byte) (bytes.length + 1)).put(bytes);
-}
-}
+            switch (field) {
+                case Byte number -> out.put(number);
+                case Integer number -> out.putInt(number);
+                case Double number -> out.putDouble(number);
+                case UUID id ->
+                        out.putLong(id.getMostSignificantBits())
+                                .putLong(id.getLeastSignificantBits());
+                default -> {
+                    byte[] bytes =
+                            field instanceof String text ? text.getBytes(UTF_8) : (byte[]) field;
+                    out.put((byte) (bytes.length + 1)).put(bytes);
+                }
+            }
         }
         byte[] record = new byte[out.put(NO_TAGS).flip().remaining()];
         out.get(record);

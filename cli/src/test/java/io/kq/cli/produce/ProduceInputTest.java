@@ -68,29 +68,19 @@ class ProduceInputTest {
 
                 """;
         Map.of(KEYED, "anna:K\u00f6ln \u010a\n\nanna:NULL\n\n", JSONL, jsonl)
-                .forEach(
-                        (options, text) ->
-                                SavedForms.of(text)
-                                        .forEach(
-                                                (form, input) -> {
-                                                    CommandRun run = run(options, input);
-                                                    assertThat(run.exitCode())
-                                                            .as(form + run.err())
-                                                            .isZero();
-                                                    assertThat(records())
-                                                            .as(form)
-                                                            .containsExactly(
-                                                                    "anna=K\u00f6ln \u010a",
-                                                                    "anna=(null)");
-                                                    assertThat(
-                                                                    run.err()
-                                                                            .contains(
-                                                                                    "converted to"
-                                                                                        + " UTF-8"))
-                                                            .as(form)
-                                                            .isEqualTo(
-                                                                    form.matches("UTF-(16|32).*"));
-                                                }));
+                .forEach((options, text) ->
+                        SavedForms.of(text)
+                                .forEach((form, input) -> {
+                                    CommandRun run = run(options, input);
+                                    assertThat(run.exitCode()).as(form + run.err()).isZero();
+                                    assertThat(records())
+                                            .as(form)
+                                            .containsExactly(
+                                                    "anna=K\u00f6ln \u010a", "anna=(null)");
+                                    assertThat(run.err().contains("converted to" + " UTF-8"))
+                                            .as(form)
+                                            .isEqualTo(form.matches("UTF-(16|32).*"));
+                                }));
     }
 
     @Test

@@ -92,10 +92,9 @@ class FrameTest {
                 List<String> lines = new FrameText(80, rows, Order.IN, color).lines(frame);
                 assertThat(lines).hasSizeLessThanOrEqualTo(rows);
                 assertThat(lines)
-                        .allSatisfy(
-                                line ->
-                                        assertThat(line.replaceAll("\u001b\\[\\d+m", "").length())
-                                                .isLessThanOrEqualTo(80));
+                        .allSatisfy(line ->
+                                assertThat(line.replaceAll("\u001b\\[\\d+m", "").length())
+                                        .isLessThanOrEqualTo(80));
                 assertThat(lines).anyMatch(line -> line.endsWith(" more"));
             }
         }

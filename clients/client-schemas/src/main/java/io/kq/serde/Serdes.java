@@ -135,20 +135,17 @@ public final class Serdes {
                                                 .encodeToString(file.toProto().toByteArray()))
                                 .withReferences(
                                         file.getDependencies().stream()
-                                                .filter(
-                                                        imported ->
-                                                                !ProtobufSchema.isBuiltIn(
-                                                                        imported.getName()))
-                                                .map(
-                                                        imported ->
-                                                                new SchemaReference(
-                                                                        imported.getName(),
-                                                                        imported.getName(),
-                                                                        version(
-                                                                                        imported
-                                                                                                .getName(),
-                                                                                        imported)
-                                                                                .version()))
+                                                .filter(imported ->
+                                                        !ProtobufSchema.isBuiltIn(
+                                                                imported.getName()))
+                                                .map(imported ->
+                                                        new SchemaReference(
+                                                                imported.getName(),
+                                                                imported.getName(),
+                                                                version(
+                                                                                imported.getName(),
+                                                                                imported)
+                                                                        .version()))
                                                 .toList()));
     }
 

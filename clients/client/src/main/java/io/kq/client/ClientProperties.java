@@ -70,12 +70,11 @@ public final class ClientProperties {
                     .stringPropertyNames()
                     .forEach(key -> all.add(Property.of(key, properties.getProperty(key))));
         }
-        settings.forEach(
-                (key, value) -> {
-                    if (value != null) {
-                        all.add(Property.of(String.valueOf(key), text(value)));
-                    }
-                });
+        settings.forEach((key, value) -> {
+            if (value != null) {
+                all.add(Property.of(String.valueOf(key), text(value)));
+            }
+        });
         return new ClientProperties(all, List.of());
     }
 

@@ -144,15 +144,14 @@ final class ClusterAccess {
     /** Runs {@code last} and frees everything. Waits for it, unless called on the loop. */
     void close(Runnable last) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    try {
-                        last.run();
-                        view.close();
-                    } finally {
-                        done.complete(null);
-                    }
-                });
+        loop.submit(() -> {
+            try {
+                last.run();
+                view.close();
+            } finally {
+                done.complete(null);
+            }
+        });
         if (!loop.isCurrent()) {
             done.completeOnTimeout(
                             null, SEARCH_MAX.toMillis(), java.util.concurrent.TimeUnit.MILLISECONDS)

@@ -15,8 +15,8 @@ import io.kq.protocol.record.RecordReader;
 import io.kq.runtime.Clock;
 import io.kq.runtime.Waits;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -207,11 +207,10 @@ final class ConsumerClient implements KqConsumer {
         Map<TopicPartition, Long> ends = cluster.await(StartOffsets.resolve(last, lookup));
         Map<TopicPartition, Range> ranges = new HashMap<>();
         cluster.await(starts)
-                .forEach(
-                        (partition, start) -> {
-                            long end = ends.getOrDefault(partition, start);
-                            ranges.put(partition, new Range(start, Math.max(start, end)));
-                        });
+                .forEach((partition, start) -> {
+                    long end = ends.getOrDefault(partition, start);
+                    ranges.put(partition, new Range(start, Math.max(start, end)));
+                });
         return ranges;
     }
 
@@ -283,11 +282,10 @@ final class ConsumerClient implements KqConsumer {
     void close(Runnable last) {
         if (closed.compareAndSet(false, true)) {
             poller.fail(isClosed());
-            cluster.close(
-                    () -> {
-                        last.run();
-                        poller.close();
-                    });
+            cluster.close(() -> {
+                last.run();
+                poller.close();
+            });
         }
     }
 }

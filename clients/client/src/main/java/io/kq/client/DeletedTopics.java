@@ -26,18 +26,12 @@ public interface DeletedTopics {
      * back.
      */
     default CompletableFuture<List<DeletedTopicDescription>> describe() {
-        return list().thenApply(
-                        all ->
-                                all.stream()
-                                        .map(
-                                                topic ->
-                                                        new DeletedTopicDescription(
-                                                                topic,
-                                                                0,
-                                                                0,
-                                                                Optional.empty(),
-                                                                List.of()))
-                                        .toList());
+        return list().thenApply(all ->
+                all.stream()
+                        .map(topic ->
+                                new DeletedTopicDescription(
+                                        topic, 0, 0, Optional.empty(), List.of()))
+                        .toList());
     }
 
     /**

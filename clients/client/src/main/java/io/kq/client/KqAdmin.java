@@ -118,12 +118,11 @@ public interface KqAdmin extends TierAdmin, ProbeAdmin, MirrorAdmin, UserGroupAd
     /** The names of all topics, sorted. Their partitions are not transferred. */
     default CompletableFuture<List<String>> listTopicNames(boolean includeInternal) {
         return listTopics()
-                .thenApply(
-                        all ->
-                                all.stream()
-                                        .filter(topic -> includeInternal || !topic.internal())
-                                        .map(TopicDescription::name)
-                                        .toList());
+                .thenApply(all ->
+                        all.stream()
+                                .filter(topic -> includeInternal || !topic.internal())
+                                .map(TopicDescription::name)
+                                .toList());
     }
 
     /** The cluster's {@code min.insync.replicas}; 0 if it has none, or no topic is visible. */

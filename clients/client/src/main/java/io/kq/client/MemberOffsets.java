@@ -78,17 +78,16 @@ final class MemberOffsets {
             }
         }
         return commit(changed, by)
-                .handle(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                LOG.warn(
-                                        "Offset commit failed group={} offsets={} cause={}",
-                                        groupId,
-                                        changed,
-                                        failure.getMessage());
-                            }
-                            return null;
-                        });
+                .handle((done, failure) -> {
+                    if (failure != null) {
+                        LOG.warn(
+                                "Offset commit failed group={} offsets={} cause={}",
+                                groupId,
+                                changed,
+                                failure.getMessage());
+                    }
+                    return null;
+                });
     }
 
     CompletableFuture<Void> commit(Map<TopicPartition, GroupOffset> wanted, MemberAssignment by) {
@@ -106,14 +105,12 @@ final class MemberOffsets {
         }
         CompletableFuture<Void> done = reader.cluster().loop().awaited(session.commit(offsets, by));
         var unused =
-                done.whenComplete(
-                        (safe, failure) -> {
-                            if (failure != null) {
-                                offsets.forEach(
-                                        (partition, at) ->
-                                                committed.remove(partition, at.offset()));
-                            }
-                        });
+                done.whenComplete((safe, failure) -> {
+                    if (failure != null) {
+                        offsets.forEach(
+                                (partition, at) -> committed.remove(partition, at.offset()));
+                    }
+                });
         return done;
     }
 

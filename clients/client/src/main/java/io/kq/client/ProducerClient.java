@@ -16,8 +16,8 @@ import io.kq.protocol.rpc.netty.TransportSettings;
 import io.kq.runtime.Clock;
 import io.kq.runtime.RandomSource;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -192,11 +192,9 @@ final class ProducerClient implements KqProducer {
         if (!cluster.loop().isCurrent()) {
             accumulator.flush().thenCompose(sent -> accumulator.drain()).join();
         }
-        cluster.close(
-                () ->
-                        accumulator.abandon(
-                                new RejectedException(
-                                        ErrorCode.NOT_READY, "The producer was closed.")));
+        cluster.close(() ->
+                accumulator.abandon(
+                        new RejectedException(ErrorCode.NOT_READY, "The producer was closed.")));
     }
 
     /** A send that is not done: the caller's future, and all that the producer keeps per record. */

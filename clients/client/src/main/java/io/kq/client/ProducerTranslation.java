@@ -76,10 +76,9 @@ final class ProducerTranslation {
             throw values.unsupported(TWO_PHASE, "two-phase commit is not supported", "");
         }
         return values.text("transactional.id")
-                .map(
-                        id ->
-                                values.duration("transaction.timeout.ms", 1, Integer.MAX_VALUE)
-                                        .map(timeout -> new TransactionConfig(id, timeout))
-                                        .orElse(TransactionConfig.of(id)));
+                .map(id ->
+                        values.duration("transaction.timeout.ms", 1, Integer.MAX_VALUE)
+                                .map(timeout -> new TransactionConfig(id, timeout))
+                                .orElse(TransactionConfig.of(id)));
     }
 }

@@ -156,21 +156,19 @@ final class ShareConsumerClient implements KqShareConsumer {
         unanswered.add(answered);
         var unused =
                 loop.awaited(stored)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure instanceof RejectedException rejection) {
-                                        uncommittedFailure.compareAndSet(null, rejection);
-                                    }
-                                    unanswered.remove(answered);
-                                    complete(result, failure);
-                                    answered.complete(null);
-                                });
-        loop.submit(
-                () -> {
-                    var unusedResult =
-                            held.acknowledge(lock, type, delayMillis)
-                                    .whenComplete((done, failure) -> complete(stored, failure));
-                });
+                        .whenComplete((done, failure) -> {
+                            if (failure instanceof RejectedException rejection) {
+                                uncommittedFailure.compareAndSet(null, rejection);
+                            }
+                            unanswered.remove(answered);
+                            complete(result, failure);
+                            answered.complete(null);
+                        });
+        loop.submit(() -> {
+            var unusedResult =
+                    held.acknowledge(lock, type, delayMillis)
+                            .whenComplete((done, failure) -> complete(stored, failure));
+        });
         return result;
     }
 

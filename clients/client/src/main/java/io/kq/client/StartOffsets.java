@@ -22,53 +22,46 @@ final class StartOffsets {
             Map<TopicPartition, KqConsumer.Position> positions, OffsetLookup lookup) {
         Map<TopicPartition, Long> known = new HashMap<>();
         List<OffsetQuery> queries = new ArrayList<>();
-        positions.forEach(
-                (partition, position) -> {
-                    long value = position.value();
-                    switch (position.kind()) {
-                        case OFFSET -> known.put(partition, value);
-                        case EARLIEST -> queries.add(earliest(partition));
-                        case LATEST -> queries.add(latest(partition));
-                        case TIMESTAMP ->
-                                queries.add(
-                                        new OffsetQuery(
-                                                partition, OffsetQuery.Kind.TIMESTAMP, value));
-                    }
-                });
+        positions.forEach((partition, position) -> {
+            long value = position.value();
+            switch (position.kind()) {
+                case OFFSET -> known.put(partition, value);
+                case EARLIEST -> queries.add(earliest(partition));
+                case LATEST -> queries.add(latest(partition));
+                case TIMESTAMP ->
+                        queries.add(new OffsetQuery(partition, OffsetQuery.Kind.TIMESTAMP, value));
+            }
+        });
         if (queries.isEmpty()) {
             return CompletableFuture.completedFuture(known);
         }
         return lookup.find(queries)
-                .thenApply(
-                        found -> {
-                            known.putAll(found);
-                            return known;
-                        });
+                .thenApply(found -> {
+                    known.putAll(found);
+                    return known;
+                });
     }
 
     /** The same, but the end of the partition for a timestamp after the last record. */
     static CompletableFuture<Map<TopicPartition, Long>> resolveToRead(
             Map<TopicPartition, KqConsumer.Position> positions, OffsetLookup lookup) {
         return resolve(positions, lookup)
-                .thenCompose(
-                        offsets -> {
-                            List<OffsetQuery> ends = new ArrayList<>();
-                            offsets.forEach(
-                                    (partition, offset) -> {
-                                        if (offset == NONE) {
-                                            ends.add(latest(partition));
-                                        }
-                                    });
-                            if (ends.isEmpty()) {
-                                return CompletableFuture.completedFuture(offsets);
-                            }
-                            return lookup.find(ends)
-                                    .thenApply(
-                                            found -> {
-                                                offsets.putAll(found);
-                                                return offsets;
-                                            });
-                        });
+                .thenCompose(offsets -> {
+                    List<OffsetQuery> ends = new ArrayList<>();
+                    offsets.forEach((partition, offset) -> {
+                        if (offset == NONE) {
+                            ends.add(latest(partition));
+                        }
+                    });
+                    if (ends.isEmpty()) {
+                        return CompletableFuture.completedFuture(offsets);
+                    }
+                    return lookup.find(ends)
+                            .thenApply(found -> {
+                                offsets.putAll(found);
+                                return offsets;
+                            });
+                });
     }
 
     static OffsetQuery earliest(TopicPartition partition) {
@@ -83,13 +76,12 @@ final class StartOffsets {
     static Map<TopicPartition, KqConsumer.Position> ofDeletions(
             Map<TopicPartition, Long> beforeOffsets) {
         Map<TopicPartition, KqConsumer.Position> positions = new HashMap<>();
-        beforeOffsets.forEach(
-                (partition, offset) ->
-                        positions.put(
-                                partition,
-                                offset == KqAdmin.HIGH_WATERMARK
-                                        ? KqConsumer.Position.LATEST
-                                        : KqConsumer.Position.offset(offset)));
+        beforeOffsets.forEach((partition, offset) ->
+                positions.put(
+                        partition,
+                        offset == KqAdmin.HIGH_WATERMARK
+                                ? KqConsumer.Position.LATEST
+                                : KqConsumer.Position.offset(offset)));
         return positions;
     }
 }

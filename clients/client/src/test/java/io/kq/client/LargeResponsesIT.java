@@ -71,11 +71,10 @@ class LargeResponsesIT {
                         .build();
 
         assertThat(
-                        export(
-                                observer -> {
-                                    observer.onNext(response);
-                                    observer.onCompleted();
-                                }))
+                        export(observer -> {
+                            observer.onNext(response);
+                            observer.onCompleted();
+                        }))
                 .isEqualTo(BACKUP);
     }
 

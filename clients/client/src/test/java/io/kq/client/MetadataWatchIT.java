@@ -57,11 +57,10 @@ class MetadataWatchIT {
         }
         assertThat(requests)
                 .singleElement()
-                .satisfies(
-                        request -> {
-                            assertThat(request.getTopicsList()).containsExactly("last");
-                            assertThat(request.getSplitUpdates()).isTrue();
-                        });
+                .satisfies(request -> {
+                    assertThat(request.getTopicsList()).containsExactly("last");
+                    assertThat(request.getSplitUpdates()).isTrue();
+                });
     }
 
     private static WatchMetadataResponse part(String topic, boolean hasMore) {

@@ -41,18 +41,17 @@ class UnreachableIT {
 
         OtherServer(Behaviour behaviour) throws IOException {
             server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-            thread.execute(
-                    () -> {
-                        while (!server.isClosed()) {
-                            try {
-                                Socket socket = server.accept();
-                                met.add(socket);
-                                behaviour.meet(socket);
-                            } catch (IOException closed) {
-                                // The next one, or the end.
-                            }
-                        }
-                    });
+            thread.execute(() -> {
+                while (!server.isClosed()) {
+                    try {
+                        Socket socket = server.accept();
+                        met.add(socket);
+                        behaviour.meet(socket);
+                    } catch (IOException closed) {
+                        // The next one, or the end.
+                    }
+                }
+            });
         }
 
         String address() {

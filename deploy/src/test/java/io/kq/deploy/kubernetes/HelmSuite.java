@@ -134,10 +134,9 @@ class HelmSuite {
                         "a restore point has the record",
                         () ->
                                 namesIn(bucket.resolve("points/" + lost)).stream()
-                                        .anyMatch(
-                                                name ->
-                                                        Long.parseLong(name.split("[-.]", -1)[1])
-                                                                > writtenMillis));
+                                        .anyMatch(name ->
+                                                Long.parseLong(name.split("[-.]", -1)[1])
+                                                        > writtenMillis));
         release.helm(0, "uninstall", "kq");
         release.namespace().kubectl("delete", "pvc", "--all", "--wait=false");
         for (int i = 0; i < 3; i++) {
@@ -182,10 +181,9 @@ class HelmSuite {
 
         // With TLS, whose Secrets do not exist: the check must start without them.
         assertThat(
-                        refused(
-                                () ->
-                                        release.startUpgrade(
-                                                values, "--set=replicaCount=1,tls.enabled=true")))
+                        refused(() ->
+                                release.startUpgrade(
+                                        values, "--set=replicaCount=1,tls.enabled=true")))
                 .contains("would have no pod", "delete pvc data-kq-1");
         upgrade();
     }

@@ -98,13 +98,11 @@ final class LocalContainer {
     private static String expand(String text, Map<String, String> variables) {
         return REFERENCE
                 .matcher(text)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        found.group(1) == null
-                                                ? "$"
-                                                : variables.getOrDefault(
-                                                        found.group(1), found.group())));
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(
+                                found.group(1) == null
+                                        ? "$"
+                                        : variables.getOrDefault(found.group(1), found.group())));
     }
 
     private String local(String text) {

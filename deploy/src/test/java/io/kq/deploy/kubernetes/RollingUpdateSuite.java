@@ -228,13 +228,12 @@ class RollingUpdateSuite {
     @Test
     void drainDoesNotEvictAnUnreadyPodThatTheQuorumNeeds() throws Exception {
         install(PROD);
-        kubelet.script(
-                (pod, image) ->
-                        switch (pod) {
-                            case "kq-0" -> CRASHING;
-                            case "kq-1" -> RUNNING;
-                            default -> READY;
-                        });
+        kubelet.script((pod, image) ->
+                switch (pod) {
+                    case "kq-0" -> CRASHING;
+                    case "kq-1" -> RUNNING;
+                    default -> READY;
+                });
         cluster.awaitReady(1, OLD);
 
         assertThat(cluster.evict("kq-1")).isEqualTo(TOO_MANY_REQUESTS);

@@ -203,20 +203,19 @@ public final class IndexStore implements AutoCloseable {
         return use(
                 false,
                 index -> {
-                    index.write(
-                            batch -> {
-                                for (SparseEntry entry : entries) {
-                                    batch.put(
-                                            IndexRows.entryKey(id, entry.baseOffset()),
-                                            IndexRows.value(entry));
-                                }
-                                for (LeaderEpochStart start : epochs) {
-                                    batch.put(
-                                            IndexRows.epochKey(id, start.leaderEpoch()),
-                                            IndexRows.value(start));
-                                }
-                                batch.put(IndexRows.upToKey(id), IndexRows.value(upTo));
-                            });
+                    index.write(batch -> {
+                        for (SparseEntry entry : entries) {
+                            batch.put(
+                                    IndexRows.entryKey(id, entry.baseOffset()),
+                                    IndexRows.value(entry));
+                        }
+                        for (LeaderEpochStart start : epochs) {
+                            batch.put(
+                                    IndexRows.epochKey(id, start.leaderEpoch()),
+                                    IndexRows.value(start));
+                        }
+                        batch.put(IndexRows.upToKey(id), IndexRows.value(upTo));
+                    });
                     return true;
                 });
     }
@@ -231,18 +230,17 @@ public final class IndexStore implements AutoCloseable {
         return use(
                 false,
                 index -> {
-                    index.write(
-                            batch -> {
-                                index.removeRange(
-                                        batch,
-                                        IndexRows.entryKey(id, endOffset),
-                                        IndexRows.epochKey(id, 0));
-                                index.removeRange(
-                                        batch,
-                                        IndexRows.epochKey(id, firstRemovedEpoch),
-                                        IndexRows.firstKey(id + 1));
-                                batch.put(IndexRows.upToKey(id), IndexRows.value(upTo));
-                            });
+                    index.write(batch -> {
+                        index.removeRange(
+                                batch,
+                                IndexRows.entryKey(id, endOffset),
+                                IndexRows.epochKey(id, 0));
+                        index.removeRange(
+                                batch,
+                                IndexRows.epochKey(id, firstRemovedEpoch),
+                                IndexRows.firstKey(id + 1));
+                        batch.put(IndexRows.upToKey(id), IndexRows.value(upTo));
+                    });
                     return true;
                 });
     }
@@ -255,17 +253,16 @@ public final class IndexStore implements AutoCloseable {
         return use(
                 false,
                 index -> {
-                    index.write(
-                            batch -> {
-                                index.removeRange(
-                                        batch,
-                                        IndexRows.entryKey(id, 0),
-                                        IndexRows.entryKey(id, startOffset));
-                                index.removeRange(
-                                        batch,
-                                        IndexRows.epochKey(id, 0),
-                                        IndexRows.epochKey(id, firstKept));
-                            });
+                    index.write(batch -> {
+                        index.removeRange(
+                                batch,
+                                IndexRows.entryKey(id, 0),
+                                IndexRows.entryKey(id, startOffset));
+                        index.removeRange(
+                                batch,
+                                IndexRows.epochKey(id, 0),
+                                IndexRows.epochKey(id, firstKept));
+                    });
                     return true;
                 });
     }
@@ -275,18 +272,17 @@ public final class IndexStore implements AutoCloseable {
         return use(
                 false,
                 index -> {
-                    index.write(
-                            batch -> {
-                                index.removeRange(
-                                        batch,
-                                        IndexRows.entryKey(id, fromOffset),
-                                        IndexRows.entryKey(id, toOffset));
-                                for (SparseEntry entry : entries) {
-                                    batch.put(
-                                            IndexRows.entryKey(id, entry.baseOffset()),
-                                            IndexRows.value(entry));
-                                }
-                            });
+                    index.write(batch -> {
+                        index.removeRange(
+                                batch,
+                                IndexRows.entryKey(id, fromOffset),
+                                IndexRows.entryKey(id, toOffset));
+                        for (SparseEntry entry : entries) {
+                            batch.put(
+                                    IndexRows.entryKey(id, entry.baseOffset()),
+                                    IndexRows.value(entry));
+                        }
+                    });
                     return true;
                 });
     }
@@ -296,12 +292,9 @@ public final class IndexStore implements AutoCloseable {
         use(
                 false,
                 index -> {
-                    index.write(
-                            batch ->
-                                    index.removeRange(
-                                            batch,
-                                            IndexRows.firstKey(id),
-                                            IndexRows.firstKey(id + 1)));
+                    index.write(batch ->
+                            index.removeRange(
+                                    batch, IndexRows.firstKey(id), IndexRows.firstKey(id + 1)));
                     return true;
                 });
     }

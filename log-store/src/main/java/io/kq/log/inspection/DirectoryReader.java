@@ -23,8 +23,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -90,9 +90,8 @@ public final class DirectoryReader {
         List<Path> entries = StoreLayout.entries(directory);
         List<Replacement> replacements =
                 entries.stream()
-                        .flatMap(
-                                entry ->
-                                        Replacement.parse(LocalizedName.normalized(entry)).stream())
+                        .flatMap(entry ->
+                                Replacement.parse(LocalizedName.normalized(entry)).stream())
                         .toList();
         List<SegmentOnDisk> found = new ArrayList<>();
         for (Path entry : entries) {
@@ -151,10 +150,8 @@ public final class DirectoryReader {
                 }
             }
             return Optional.ofNullable(scanner.problem())
-                    .map(
-                            problem ->
-                                    new Defect(
-                                            segment.file(), scanner.endPosition(), problem, false));
+                    .map(problem ->
+                            new Defect(segment.file(), scanner.endPosition(), problem, false));
         }
     }
 

@@ -95,12 +95,11 @@ public final class LogInspection {
         try (IndexReader index = IndexReader.open(new StoreLayout(dataDirectory).index())) {
             return Optional.of(
                     index.entries(partition.indexId()).stream()
-                            .map(
-                                    entry ->
-                                            new IndexEntry(
-                                                    entry.baseOffset(),
-                                                    entry.segmentBaseOffset(),
-                                                    entry.position()))
+                            .map(entry ->
+                                    new IndexEntry(
+                                            entry.baseOffset(),
+                                            entry.segmentBaseOffset(),
+                                            entry.position()))
                             .toList());
         } catch (IOException unreadable) {
             return Optional.empty();

@@ -43,10 +43,11 @@ final class Fallocate implements BlockAllocator {
      */
     @Override
     public void allocate(Path file, long position, long sizeBytes) {
-        libc.openForWriting(file).ifPresent(descriptor -> {
-            libc.fallocate(descriptor, FALLOC_FL_KEEP_SIZE, position, sizeBytes);
-            libc.close(descriptor);
-        });
+        libc.openForWriting(file)
+                .ifPresent(descriptor -> {
+                    libc.fallocate(descriptor, FALLOC_FL_KEEP_SIZE, position, sizeBytes);
+                    libc.close(descriptor);
+                });
     }
 
     /** Truncates the file to its current size natively, because a channel would skip that call. */

@@ -77,12 +77,11 @@ public final class DamagedCopies {
     /** Forgets the copies of these partitions, and returns their directories. Never blocks. */
     public List<Path> release(Predicate<TopicIdPartition> replaced) {
         List<Path> released = new ArrayList<>();
-        kept.forEach(
-                (directory, partition) -> {
-                    if (replaced.test(partition) && kept.remove(directory, partition)) {
-                        released.add(directory);
-                    }
-                });
+        kept.forEach((directory, partition) -> {
+            if (replaced.test(partition) && kept.remove(directory, partition)) {
+                released.add(directory);
+            }
+        });
         return released;
     }
 }

@@ -121,14 +121,13 @@ public final class ProducerTable {
      */
     public Optional<TransactionMarker> judge(TransactionMarker marker, AppendOrigin origin) {
         Optional<TransactionMarker> admitted = admit(marker, origin);
-        admitted.ifPresent(
-                written ->
-                        Invariant.check(
-                                written.producerId() == marker.producerId()
-                                        && (marker.commit() || !written.commit()),
-                                "%s would be written for %s",
-                                written,
-                                marker));
+        admitted.ifPresent(written ->
+                Invariant.check(
+                        written.producerId() == marker.producerId()
+                                && (marker.commit() || !written.commit()),
+                        "%s would be written for %s",
+                        written,
+                        marker));
         return admitted;
     }
 
@@ -376,10 +375,8 @@ public final class ProducerTable {
         long oldest = nowMillis - expiry.toMillis();
         if (producers
                 .entrySet()
-                .removeIf(
-                        known ->
-                                known.getValue().lastAppendMillis() < oldest
-                                        && !isOpen(known.getKey()))) {
+                .removeIf(known ->
+                        known.getValue().lastAppendMillis() < oldest && !isOpen(known.getKey()))) {
             forgetful = true;
         }
     }

@@ -159,13 +159,12 @@ public final class MemoryObjectStore implements ObjectStore {
         return objects.subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
                 .filter(object -> object.getKey().compareTo(afterKey) > 0)
                 .limit(countMax)
-                .map(
-                        object ->
-                                new StoredObject(
-                                        object.getKey(),
-                                        object.getValue().length,
-                                        0,
-                                        archivedByKey.containsKey(object.getKey())))
+                .map(object ->
+                        new StoredObject(
+                                object.getKey(),
+                                object.getValue().length,
+                                0,
+                                archivedByKey.containsKey(object.getKey())))
                 .toList();
     }
 

@@ -58,11 +58,10 @@ class MeteredObjectStoreTest implements ObjectStoreContract {
 
     @Test
     void aSlowRetryContinuesTheOutage() {
-        memory.faults(
-                (request, key) -> {
-                    clock.advance(Duration.ofMinutes(2));
-                    return Fault.FAIL;
-                });
+        memory.faults((request, key) -> {
+            clock.advance(Duration.ofMinutes(2));
+            return Fault.FAIL;
+        });
         assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
         assertFails(Kind.UNAVAILABLE, () -> store.get("a"));
 
@@ -99,12 +98,11 @@ class MeteredObjectStoreTest implements ObjectStoreContract {
     @Test
     void aRequestThatHangsIsAnOutage() throws IOException {
         List<Outage> meanwhile = new ArrayList<>();
-        memory.faults(
-                (request, key) -> {
-                    clock.advance(Duration.ofSeconds(31));
-                    store.outage().ifPresent(meanwhile::add);
-                    return Fault.NONE;
-                });
+        memory.faults((request, key) -> {
+            clock.advance(Duration.ofSeconds(31));
+            store.outage().ifPresent(meanwhile::add);
+            return Fault.NONE;
+        });
 
         store.delete("a");
 

@@ -43,12 +43,11 @@ public final class RangeAssignor implements Assignor {
     private static List<String> subscribers(GroupSpec group, UUID topic) {
         List<String> members = new ArrayList<>();
         group.members()
-                .forEach(
-                        (id, member) -> {
-                            if (member.topics().contains(topic)) {
-                                members.add(id);
-                            }
-                        });
+                .forEach((id, member) -> {
+                    if (member.topics().contains(topic)) {
+                        members.add(id);
+                    }
+                });
         members.sort(
                 Comparator.comparing((String id) -> of(group, id).instanceId().isEmpty())
                         .thenComparing(id -> of(group, id).instanceId())

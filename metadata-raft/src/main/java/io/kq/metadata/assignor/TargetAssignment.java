@@ -16,11 +16,8 @@ public record TargetAssignment(Map<String, Set<TopicIdPartition>> byMember) {
 
     public TargetAssignment {
         Map<String, Set<TopicIdPartition>> copy = new TreeMap<>();
-        byMember.forEach(
-                (member, partitions) ->
-                        copy.put(
-                                member,
-                                Collections.unmodifiableSet(new LinkedHashSet<>(partitions))));
+        byMember.forEach((member, partitions) ->
+                copy.put(member, Collections.unmodifiableSet(new LinkedHashSet<>(partitions))));
         byMember = Collections.unmodifiableMap(copy);
     }
 

@@ -1,9 +1,9 @@
 package io.kq.metadata.assignor;
 
 import io.kq.protocol.TopicIdPartition;
-import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -84,9 +84,8 @@ final class UniformShare {
 
     Set<TopicIdPartition> partitions() {
         Set<TopicIdPartition> all = new LinkedHashSet<>();
-        partitions.forEach(
-                (topic, numbers) ->
-                        numbers.forEach(p -> all.add(new TopicIdPartition(topic, p.partition()))));
+        partitions.forEach((topic, numbers) ->
+                numbers.forEach(p -> all.add(new TopicIdPartition(topic, p.partition()))));
         return all;
     }
 }

@@ -167,9 +167,8 @@ public final class BatchQueue<O> {
         submittedNanos = clock.nanoTime();
         var _ =
                 append.get()
-                        .whenComplete(
-                                (entry, failure) ->
-                                        loop.submit(() -> onAppended(entry, failure, onApplied)));
+                        .whenComplete((entry, failure) ->
+                                loop.submit(() -> onAppended(entry, failure, onApplied)));
     }
 
     private void onAppended(

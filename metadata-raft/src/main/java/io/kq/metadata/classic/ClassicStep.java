@@ -278,11 +278,10 @@ final class ClassicStep {
         String leaderId = isJoining(status.leaderId()) ? status.leaderId() : joining.firstKey();
         String protocol = ProtocolVote.winner(group, leaderId);
         group = group.with(status.nextGeneration(State.COMPLETING_REBALANCE, protocol, leaderId));
-        joining.forEach(
-                (memberId, reply) -> {
-                    respond(reply, JoinResponse.of(group, memberId));
-                    restartSession(memberId);
-                });
+        joining.forEach((memberId, reply) -> {
+            respond(reply, JoinResponse.of(group, memberId));
+            restartSession(memberId);
+        });
         joining = TreePMap.empty();
         unsynced = TreePSet.from(group.members().keySet());
         phase = Phase.starting(group, nowMillis);
@@ -290,17 +289,16 @@ final class ClassicStep {
 
     private void sendAssignments() {
         Status status = group.status();
-        syncing.forEach(
-                (memberId, reply) -> {
-                    respond(
-                            reply,
-                            new SyncResponse(
-                                    GroupError.NONE,
-                                    status.protocolType(),
-                                    status.protocolName(),
-                                    group.assignment(memberId)));
-                    restartSession(memberId);
-                });
+        syncing.forEach((memberId, reply) -> {
+            respond(
+                    reply,
+                    new SyncResponse(
+                            GroupError.NONE,
+                            status.protocolType(),
+                            status.protocolName(),
+                            group.assignment(memberId)));
+            restartSession(memberId);
+        });
         syncing = TreePMap.empty();
         if (unsynced.isEmpty()) {
             phase = Phase.IDLE;

@@ -112,12 +112,11 @@ public final class ConsumerProtocol {
             size += Integer.BYTES * (1 + topic.getValue().size());
         }
         ByteBuffer bytes = ByteBuffer.allocate(size).putShort((short) 0).putInt(byTopic.size());
-        byTopic.forEach(
-                (topic, numbers) -> {
-                    byte[] name = topic.getBytes(UTF_8);
-                    bytes.putShort((short) name.length).put(name).putInt(numbers.size());
-                    numbers.forEach(bytes::putInt);
-                });
+        byTopic.forEach((topic, numbers) -> {
+            byte[] name = topic.getBytes(UTF_8);
+            bytes.putShort((short) name.length).put(name).putInt(numbers.size());
+            numbers.forEach(bytes::putInt);
+        });
         return OpaqueBytes.of(bytes.putInt(NULL_LENGTH).array());
     }
 

@@ -83,22 +83,19 @@ public final class GroupMigration {
             Map<TopicPartition, String> owners,
             TopicIndex topics) {
         Map<String, List<TopicPartition>> byOwner = new HashMap<>();
-        owners.forEach(
-                (partition, id) ->
-                        byOwner.computeIfAbsent(id, first -> new ArrayList<>()).add(partition));
+        owners.forEach((partition, id) ->
+                byOwner.computeIfAbsent(id, first -> new ArrayList<>()).add(partition));
         int epoch = group.epoch();
         SortedMap<String, GroupMember> members = new TreeMap<>();
         Map<String, Set<TopicIdPartition>> target = new TreeMap<>();
-        subscriptions.forEach(
-                (id, subscription) -> {
-                    Set<TopicIdPartition> owned =
-                            withIds(byOwner.getOrDefault(id, List.of()), topics);
-                    Map<TopicIdPartition, Integer> since = new HashMap<>();
-                    owned.forEach(partition -> since.put(partition, epoch));
-                    MemberInfo info = info(group.member(id).orElseThrow(), subscription);
-                    members.put(id, GroupMember.of(id, info, epoch, 0, since, Map.of()));
-                    target.put(id, owned);
-                });
+        subscriptions.forEach((id, subscription) -> {
+            Set<TopicIdPartition> owned = withIds(byOwner.getOrDefault(id, List.of()), topics);
+            Map<TopicIdPartition, Integer> since = new HashMap<>();
+            owned.forEach(partition -> since.put(partition, epoch));
+            MemberInfo info = info(group.member(id).orElseThrow(), subscription);
+            members.put(id, GroupMember.of(id, info, epoch, 0, since, Map.of()));
+            target.put(id, owned);
+        });
         // Without partition counts, the next change computes a new target assignment.
         return new ConsumerGroup(
                 group.id(),

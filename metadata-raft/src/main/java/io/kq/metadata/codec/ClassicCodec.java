@@ -63,13 +63,11 @@ final class ClassicCodec {
 
     static List<ClassicProtocolRecord> encodeProtocols(List<Protocol> protocols) {
         return protocols.stream()
-                .map(
-                        protocol ->
-                                ClassicProtocolRecord.newBuilder()
-                                        .setName(protocol.name())
-                                        .setMetadata(
-                                                ByteString.copyFrom(protocol.metadata().asBuffer()))
-                                        .build())
+                .map(protocol ->
+                        ClassicProtocolRecord.newBuilder()
+                                .setName(protocol.name())
+                                .setMetadata(ByteString.copyFrom(protocol.metadata().asBuffer()))
+                                .build())
                 .toList();
     }
 

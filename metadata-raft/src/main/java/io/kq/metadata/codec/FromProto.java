@@ -182,12 +182,11 @@ final class FromProto {
                 record.getCoordinationShardCount(),
                 record.getLastBatchSequence(),
                 record.getTermsList().stream()
-                        .map(
-                                term ->
-                                        new ControllerTerm(
-                                                term.getTerm(),
-                                                term.getFirstSequence(),
-                                                term.getStartedAtMs()))
+                        .map(term ->
+                                new ControllerTerm(
+                                        term.getTerm(),
+                                        term.getFirstSequence(),
+                                        term.getStartedAtMs()))
                         .toList());
     }
 

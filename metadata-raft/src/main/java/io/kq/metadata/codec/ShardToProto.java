@@ -74,12 +74,11 @@ final class ShardToProto {
     private static List<TopicSizeRecord> sizes(Map<UUID, Integer> partitionCounts) {
         return partitionCounts.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .map(
-                        topic ->
-                                TopicSizeRecord.newBuilder()
-                                        .setTopicId(TopicIds.toBytes(topic.getKey()))
-                                        .setPartitionCount(topic.getValue())
-                                        .build())
+                .map(topic ->
+                        TopicSizeRecord.newBuilder()
+                                .setTopicId(TopicIds.toBytes(topic.getKey()))
+                                .setPartitionCount(topic.getValue())
+                                .build())
                 .toList();
     }
 
@@ -120,15 +119,14 @@ final class ShardToProto {
         Map<UUID, OwnedPartitionsRecord.Builder> topics = new TreeMap<>();
         partitions.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(
-                        owned ->
-                                topics.computeIfAbsent(
-                                                owned.getKey().topicId(),
-                                                id ->
-                                                        OwnedPartitionsRecord.newBuilder()
-                                                                .setTopicId(TopicIds.toBytes(id)))
-                                        .addPartitions(owned.getKey().partition())
-                                        .addSinceEpochs(owned.getValue()));
+                .forEach(owned ->
+                        topics.computeIfAbsent(
+                                        owned.getKey().topicId(),
+                                        id ->
+                                                OwnedPartitionsRecord.newBuilder()
+                                                        .setTopicId(TopicIds.toBytes(id)))
+                                .addPartitions(owned.getKey().partition())
+                                .addSinceEpochs(owned.getValue()));
         return topics.values().stream().map(OwnedPartitionsRecord.Builder::build).toList();
     }
 
@@ -136,14 +134,13 @@ final class ShardToProto {
         Map<UUID, GroupPartitionsRecord.Builder> topics = new TreeMap<>();
         partitions.stream()
                 .sorted()
-                .forEach(
-                        partition ->
-                                topics.computeIfAbsent(
-                                                partition.topicId(),
-                                                id ->
-                                                        GroupPartitionsRecord.newBuilder()
-                                                                .setTopicId(TopicIds.toBytes(id)))
-                                        .addPartitions(partition.partition()));
+                .forEach(partition ->
+                        topics.computeIfAbsent(
+                                        partition.topicId(),
+                                        id ->
+                                                GroupPartitionsRecord.newBuilder()
+                                                        .setTopicId(TopicIds.toBytes(id)))
+                                .addPartitions(partition.partition()));
         return topics.values().stream().map(GroupPartitionsRecord.Builder::build).toList();
     }
 
@@ -151,21 +148,17 @@ final class ShardToProto {
         OffsetsCommittedRecord.Builder proto = OffsetsCommittedRecord.newBuilder();
         offsets.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(
-                        committed ->
-                                proto.addOffsets(
-                                        CommittedOffsetRecord.newBuilder()
-                                                .setTopicId(
-                                                        TopicIds.toBytes(
-                                                                committed.getKey().topicId()))
-                                                .setPartition(committed.getKey().partition())
-                                                .setOffset(committed.getValue().offset())
-                                                .setLeaderEpoch(committed.getValue().leaderEpoch())
-                                                .setMetadata(committed.getValue().metadata())
-                                                .setAuthor(committed.getValue().author().text())
-                                                .setKeptUntilMs(
-                                                        committed.getValue().keptUntilMillis())
-                                                .setAtMs(committed.getValue().atMillis())));
+                .forEach(committed ->
+                        proto.addOffsets(
+                                CommittedOffsetRecord.newBuilder()
+                                        .setTopicId(TopicIds.toBytes(committed.getKey().topicId()))
+                                        .setPartition(committed.getKey().partition())
+                                        .setOffset(committed.getValue().offset())
+                                        .setLeaderEpoch(committed.getValue().leaderEpoch())
+                                        .setMetadata(committed.getValue().metadata())
+                                        .setAuthor(committed.getValue().author().text())
+                                        .setKeptUntilMs(committed.getValue().keptUntilMillis())
+                                        .setAtMs(committed.getValue().atMillis())));
         return proto.build();
     }
 

@@ -151,17 +151,15 @@ public final class ShareGroupCodec {
 
     public static List<FollowedTopicRecord> encodeTopics(Map<String, Topic> topics) {
         List<FollowedTopicRecord> all = new ArrayList<>();
-        topics.forEach(
-                (name, topic) -> {
-                    FollowedTopicRecord.Builder proto =
-                            FollowedTopicRecord.newBuilder().setName(name);
-                    if (!topic.equals(ShareGroup.AWAITED)) {
-                        proto.getTopicBuilder()
-                                .setTopicId(TopicIds.toBytes(topic.id()))
-                                .setPartitionCount(topic.partitionCount());
-                    }
-                    all.add(proto.build());
-                });
+        topics.forEach((name, topic) -> {
+            FollowedTopicRecord.Builder proto = FollowedTopicRecord.newBuilder().setName(name);
+            if (!topic.equals(ShareGroup.AWAITED)) {
+                proto.getTopicBuilder()
+                        .setTopicId(TopicIds.toBytes(topic.id()))
+                        .setPartitionCount(topic.partitionCount());
+            }
+            all.add(proto.build());
+        });
         return all;
     }
 

@@ -98,23 +98,21 @@ final class StreamsCodec {
 
     private static List<SubtopologyTasksRecord> encodeTasks(Set<Task> tasks) {
         return Tasks.bySubtopology(tasks).entrySet().stream()
-                .map(
-                        one ->
-                                SubtopologyTasksRecord.newBuilder()
-                                        .setSubtopology(one.getKey())
-                                        .addAllPartitions(one.getValue())
-                                        .build())
+                .map(one ->
+                        SubtopologyTasksRecord.newBuilder()
+                                .setSubtopology(one.getKey())
+                                .addAllPartitions(one.getValue())
+                                .build())
                 .toList();
     }
 
     private static List<TextPairRecord> encodePairs(Map<String, String> sorted) {
         return sorted.entrySet().stream()
-                .map(
-                        one ->
-                                TextPairRecord.newBuilder()
-                                        .setKey(one.getKey())
-                                        .setValue(one.getValue())
-                                        .build())
+                .map(one ->
+                        TextPairRecord.newBuilder()
+                                .setKey(one.getKey())
+                                .setValue(one.getValue())
+                                .build())
                 .toList();
     }
 

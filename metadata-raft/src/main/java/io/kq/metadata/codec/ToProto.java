@@ -372,10 +372,8 @@ enum ToProto implements RecordVisitor<MetadataRecord> {
                         .setEntity(QuotaCodec.toProto(record.entity()))
                         .setName(record.name());
         record.value()
-                .ifPresent(
-                        value ->
-                                QuotaCodec.write(
-                                        value, changed::setValue, changed::setDecimalValue));
+                .ifPresent(value ->
+                        QuotaCodec.write(value, changed::setValue, changed::setDecimalValue));
         return MetadataRecord.newBuilder().setQuotaChanged(changed).build();
     }
 

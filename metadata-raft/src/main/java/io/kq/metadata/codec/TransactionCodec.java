@@ -77,11 +77,10 @@ public final class TransactionCodec {
                         .setStartedAtMs(status.startedAtMillis())
                         .setUpdatedAtMs(status.updatedAtMillis());
         status.predecessor()
-                .ifPresent(
-                        previous ->
-                                proto.setBumpCause(encode(previous.cause()))
-                                        .setPreviousProducerId(previous.producer().id())
-                                        .setPreviousProducerEpoch(previous.producer().epoch()));
+                .ifPresent(previous ->
+                        proto.setBumpCause(encode(previous.cause()))
+                                .setPreviousProducerId(previous.producer().id())
+                                .setPreviousProducerEpoch(previous.producer().epoch()));
         return proto.build();
     }
 

@@ -103,15 +103,13 @@ public final class MarkerDelivery {
         }
         var _ =
                 write.get()
-                        .whenComplete(
-                                (written, failure) -> {
-                                    if (failure == null) {
-                                        loop.submit(this::onWritten);
-                                    } else {
-                                        loop.submit(
-                                                () -> retry(participant, write, attempt, failure));
-                                    }
-                                });
+                        .whenComplete((written, failure) -> {
+                            if (failure == null) {
+                                loop.submit(this::onWritten);
+                            } else {
+                                loop.submit(() -> retry(participant, write, attempt, failure));
+                            }
+                        });
     }
 
     private void onWritten() {

@@ -48,10 +48,8 @@ public final class TransactionLink implements TransactionPorts {
     private <T> CompletableFuture<T> call(Function<TransactionPorts, CompletableFuture<T>> call) {
         try {
             return call.apply(
-                    connected.orElseThrow(
-                            () ->
-                                    new RejectedException(
-                                            ErrorCode.NOT_READY, "the node is starting")));
+                    connected.orElseThrow(() ->
+                            new RejectedException(ErrorCode.NOT_READY, "the node is starting")));
         } catch (RejectedException rejection) {
             return failedFuture(rejection);
         }

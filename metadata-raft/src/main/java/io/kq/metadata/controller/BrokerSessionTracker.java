@@ -374,10 +374,8 @@ final class BrokerSessionTracker {
         // Act on the result even if it arrives after the timeout, because every probe is slow when
         // the controller is short of CPU.
         var _ =
-                dial.thenAccept(
-                        answer ->
-                                ports.loop()
-                                        .submit(() -> fenceIfGone(broker, answer, stillSilent)));
+                dial.thenAccept(answer ->
+                        ports.loop().submit(() -> fenceIfGone(broker, answer, stillSilent)));
         Dials.await(
                 dial,
                 ports.loop(),

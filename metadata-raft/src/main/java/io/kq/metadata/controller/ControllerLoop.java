@@ -168,13 +168,8 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             Optional<UUID> requestId, MetadataOperation<R> operation) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         ports.loop()
-                .submit(
-                        () ->
-                                dispatch(
-                                        requestId,
-                                        operation,
-                                        new ValidatedTopics(),
-                                        Outcome.to(reply)));
+                .submit(() ->
+                        dispatch(requestId, operation, new ValidatedTopics(), Outcome.to(reply)));
         return reply;
     }
 
@@ -184,18 +179,12 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
         List<CompletableFuture<R>> replies = new ArrayList<>();
         List<Runnable> dispatches = new ArrayList<>();
         ValidatedTopics validated = new ValidatedTopics();
-        byRequestId.forEach(
-                (id, operation) -> {
-                    CompletableFuture<R> reply = new CompletableFuture<>();
-                    replies.add(reply);
-                    dispatches.add(
-                            () ->
-                                    dispatch(
-                                            Optional.of(id),
-                                            operation,
-                                            validated,
-                                            Outcome.to(reply)));
-                });
+        byRequestId.forEach((id, operation) -> {
+            CompletableFuture<R> reply = new CompletableFuture<>();
+            replies.add(reply);
+            dispatches.add(
+                    () -> dispatch(Optional.of(id), operation, validated, Outcome.to(reply)));
+        });
         ports.loop().submit(() -> dispatches.forEach(Runnable::run));
         return replies;
     }
@@ -238,15 +227,14 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     public CompletableFuture<Long> register(Registration registration) {
         CompletableFuture<Long> reply = new CompletableFuture<>();
         ports.loop()
-                .submit(
-                        () -> {
-                            ActiveController current = activeController;
-                            if (current == null) {
-                                reply.completeExceptionally(Refusals.notController());
-                            } else {
-                                current.sessions().register(registration, reply);
-                            }
-                        });
+                .submit(() -> {
+                    ActiveController current = activeController;
+                    if (current == null) {
+                        reply.completeExceptionally(Refusals.notController());
+                    } else {
+                        current.sessions().register(registration, reply);
+                    }
+                });
         return reply;
     }
 
@@ -255,25 +243,24 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
             int brokerId, long brokerEpoch, long appliedIndex, boolean wantsShutdown) {
         CompletableFuture<HeartbeatAnswer> reply = new CompletableFuture<>();
         ports.loop()
-                .submit(
-                        () -> {
-                            ActiveController current = activeController;
-                            if (current == null) {
-                                reply.completeExceptionally(Refusals.notController());
-                                return;
-                            }
-                            try {
-                                reply.complete(
-                                        current.sessions()
-                                                .heartbeat(
-                                                        brokerId,
-                                                        brokerEpoch,
-                                                        appliedIndex,
-                                                        wantsShutdown));
-                            } catch (RejectedException error) {
-                                reply.completeExceptionally(error);
-                            }
-                        });
+                .submit(() -> {
+                    ActiveController current = activeController;
+                    if (current == null) {
+                        reply.completeExceptionally(Refusals.notController());
+                        return;
+                    }
+                    try {
+                        reply.complete(
+                                current.sessions()
+                                        .heartbeat(
+                                                brokerId,
+                                                brokerEpoch,
+                                                appliedIndex,
+                                                wantsShutdown));
+                    } catch (RejectedException error) {
+                        reply.completeExceptionally(error);
+                    }
+                });
         return reply;
     }
 
@@ -285,25 +272,23 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
     @Override
     public void streamBroken(int brokerId, long brokerEpoch) {
         ports.loop()
-                .submit(
-                        () -> {
-                            ActiveController current = activeController;
-                            if (current != null) {
-                                current.sessions().streamBroken(brokerId, brokerEpoch);
-                            }
-                        });
+                .submit(() -> {
+                    ActiveController current = activeController;
+                    if (current != null) {
+                        current.sessions().streamBroken(brokerId, brokerEpoch);
+                    }
+                });
     }
 
     @Override
     public void left(int brokerId, long brokerEpoch) {
         ports.loop()
-                .submit(
-                        () -> {
-                            ActiveController current = activeController;
-                            if (current != null) {
-                                current.sessions().left(brokerId, brokerEpoch);
-                            }
-                        });
+                .submit(() -> {
+                    ActiveController current = activeController;
+                    if (current != null) {
+                        current.sessions().left(brokerId, brokerEpoch);
+                    }
+                });
     }
 
     /** Resigns if this controller is active. The event loop is left for its owner to close. */
@@ -334,14 +319,13 @@ public final class ControllerLoop implements BrokerSessions, AutoCloseable {
                         clusterId,
                         config.brokerSession(),
                         brokerDecisions,
-                        reachability.map(
-                                reachabilityPorts ->
-                                        new ReachabilityKeeper(
-                                                writePath,
-                                                ports,
-                                                reachabilityPorts,
-                                                disks,
-                                                config.brokerSession())),
+                        reachability.map(reachabilityPorts ->
+                                new ReachabilityKeeper(
+                                        writePath,
+                                        ports,
+                                        reachabilityPorts,
+                                        disks,
+                                        config.brokerSession())),
                         leaders::checkSoon);
         StaticMinIsr minIsr = new StaticMinIsr(writePath, config.topicDefaults().minIsr());
         DemotionKeeper demotions =

@@ -27,10 +27,9 @@ final class Dials {
         EventLoop.Cancellable timer =
                 loop.schedule(TIMEOUT, () -> answered.complete(Answer.SILENT));
         var _ =
-                answered.thenAccept(
-                        answer -> {
-                            timer.cancel();
-                            loop.submit(() -> callback.accept(answer));
-                        });
+                answered.thenAccept(answer -> {
+                    timer.cancel();
+                    loop.submit(() -> callback.accept(answer));
+                });
     }
 }

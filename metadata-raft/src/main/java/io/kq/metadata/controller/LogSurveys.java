@@ -64,33 +64,23 @@ final class LogSurveys {
                 partitionEpochs.put(id, partition.partitionEpoch());
                 partition.replicas().stream()
                         .filter(image::isUp)
-                        .forEach(
-                                broker ->
-                                        byBroker.computeIfAbsent(broker, b -> new ArrayList<>())
-                                                .add(id));
+                        .forEach(broker ->
+                                byBroker.computeIfAbsent(broker, b -> new ArrayList<>()).add(id));
             }
         }
         Map<TopicIdPartition, List<Answer>> reportsByPartition = new LinkedHashMap<>();
         partitionEpochs.keySet().forEach(id -> reportsByPartition.put(id, new ArrayList<>()));
         List<CompletableFuture<Void>> responses = new ArrayList<>();
         EventLoop loop = ports.loop();
-        byBroker.forEach(
-                (brokerId, replicas) ->
-                        responses.add(
-                                query(
-                                        image.broker(brokerId).orElseThrow(),
-                                        replicas,
-                                        reportsByPartition)));
+        byBroker.forEach((brokerId, replicas) ->
+                responses.add(
+                        query(image.broker(brokerId).orElseThrow(), replicas, reportsByPartition)));
         CompletableFuture<Void> _ =
                 CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
-                        .thenRun(
-                                () ->
-                                        loop.submit(
-                                                () ->
-                                                        callback.accept(
-                                                                surveys(
-                                                                        partitionEpochs,
-                                                                        reportsByPartition))));
+                        .thenRun(() ->
+                                loop.submit(() ->
+                                        callback.accept(
+                                                surveys(partitionEpochs, reportsByPartition))));
     }
 
     /**
@@ -106,10 +96,9 @@ final class LogSurveys {
                                 partition.id(), partition.leaderEpoch(), pending.startOffset());
                 image.broker(pending.leader().brokerId())
                         .filter(broker -> broker.brokerEpoch() == pending.leader().brokerEpoch())
-                        .ifPresent(
-                                broker ->
-                                        byBroker.computeIfAbsent(broker, b -> new ArrayList<>())
-                                                .add(deletion));
+                        .ifPresent(broker ->
+                                byBroker.computeIfAbsent(broker, b -> new ArrayList<>())
+                                        .add(deletion));
             }
         }
         byBroker.forEach(ports.replicaProbe()::delete);
@@ -131,20 +120,14 @@ final class LogSurveys {
         EventLoop.Cancellable timer =
                 ports.loop().schedule(responseTimeout, () -> response.complete(List.of()));
         CompletableFuture<Void> _ =
-                response.thenAccept(
-                        reports -> {
-                            timer.cancel();
-                            ports.loop()
-                                    .submit(
-                                            () -> {
-                                                collectReports(
-                                                        broker,
-                                                        replicas,
-                                                        reports,
-                                                        reportsByPartition);
-                                                done.complete(null);
-                                            });
-                        });
+                response.thenAccept(reports -> {
+                    timer.cancel();
+                    ports.loop()
+                            .submit(() -> {
+                                collectReports(broker, replicas, reports, reportsByPartition);
+                                done.complete(null);
+                            });
+                });
         return done;
     }
 
@@ -161,10 +144,8 @@ final class LogSurveys {
             List<Answer> collected =
                     reportsByPartition.getOrDefault(replicas.get(i), new ArrayList<>());
             reports.get(i)
-                    .ifPresent(
-                            report ->
-                                    collected.add(
-                                            new Answer(broker.id(), broker.brokerEpoch(), report)));
+                    .ifPresent(report ->
+                            collected.add(new Answer(broker.id(), broker.brokerEpoch(), report)));
         }
     }
 
@@ -172,11 +153,8 @@ final class LogSurveys {
             Map<TopicIdPartition, Integer> partitionEpochs,
             Map<TopicIdPartition, List<Answer>> reportsByPartition) {
         List<LogSurvey> surveys = new ArrayList<>();
-        reportsByPartition.forEach(
-                (id, collected) ->
-                        surveys.add(
-                                new LogSurvey(
-                                        id, partitionEpochs.getOrDefault(id, -1), collected)));
+        reportsByPartition.forEach((id, collected) ->
+                surveys.add(new LogSurvey(id, partitionEpochs.getOrDefault(id, -1), collected)));
         return surveys;
     }
 }

@@ -370,10 +370,8 @@ final class ReachabilityKeeper {
     /** Runs {@code next} on the event loop, with an empty result if the call fails. */
     private <T> void continueOnLoop(CompletableFuture<T> call, Consumer<Optional<T>> next) {
         var _ =
-                call.whenComplete(
-                        (result, failure) ->
-                                ports.loop()
-                                        .submit(() -> next.accept(Optional.ofNullable(result))));
+                call.whenComplete((result, failure) ->
+                        ports.loop().submit(() -> next.accept(Optional.ofNullable(result))));
     }
 
     private List<Integer> otherVoters() {

@@ -372,11 +372,9 @@ final class ActiveCoordinator
 
         queue.putBack(
                 batch.postponed().stream()
-                        .map(
-                                postponedOperation ->
-                                        new Waiting(
-                                                postponedOperation.operation(),
-                                                postponedOperation.reply()))
+                        .map(postponedOperation ->
+                                new Waiting(
+                                        postponedOperation.operation(), postponedOperation.reply()))
                         .toList());
         // The next batch must not linger if operations are queued already, or if a group has
         // changed: the rebalance proceeds only with its members' next requests.

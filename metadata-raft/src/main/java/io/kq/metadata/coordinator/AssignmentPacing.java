@@ -139,10 +139,9 @@ final class AssignmentPacing {
 
     private Duration intervalOf(Member member) {
         return Optional.ofNullable(joining.get(member))
-                .or(
-                        () ->
-                                sessions.of(member.groupId(), member.memberId())
-                                        .flatMap(MemberSession::stream))
+                .or(() ->
+                        sessions.of(member.groupId(), member.memberId())
+                                .flatMap(MemberSession::stream))
                 .map(MemberStream::assignmentInterval)
                 .orElse(Duration.ZERO);
     }

@@ -47,17 +47,16 @@ public final class ClassicCoordinator {
      */
     public CompletableFuture<GroupError> heartbeat(
             String groupId, MemberIdentity member, int generation) {
-        return loop.enqueued(
-                (coordinator, reply) -> {
-                    GroupError error = coordinator.classic().heartbeat(groupId, member, generation);
-                    if (coordinator.isStalled()) {
-                        // This node cannot commit, so a newer coordinator may be running the
-                        // member's session timeout. The error makes the member look for it.
-                        reply.completeExceptionally(coordinator.quorumLost());
-                    } else {
-                        reply.complete(error);
-                    }
-                });
+        return loop.enqueued((coordinator, reply) -> {
+            GroupError error = coordinator.classic().heartbeat(groupId, member, generation);
+            if (coordinator.isStalled()) {
+                // This node cannot commit, so a newer coordinator may be running the
+                // member's session timeout. The error makes the member look for it.
+                reply.completeExceptionally(coordinator.quorumLost());
+            } else {
+                reply.complete(error);
+            }
+        });
     }
 
     /**
@@ -87,10 +86,9 @@ public final class ClassicCoordinator {
         KafkaCommit commit =
                 new KafkaCommit(
                         loop.decisions(), groupId, member, generation, commits, retentionMillis);
-        return loop.enqueued(
-                (coordinator, reply) -> {
-                    var _ = coordinator.classic().heartbeat(groupId, member, generation);
-                    coordinator.enqueue(commit, reply);
-                });
+        return loop.enqueued((coordinator, reply) -> {
+            var _ = coordinator.classic().heartbeat(groupId, member, generation);
+            coordinator.enqueue(commit, reply);
+        });
     }
 }

@@ -100,15 +100,12 @@ final class ClassicDecision {
             return toDecision(ClassicProtocol.sync(input, request, reply));
         }
         SyncResponse response = mixed().sync(request);
-        return withoutRecords(
-                () -> {
-                    if (response.error() == GroupError.NONE) {
-                        stored.consumerGroup()
-                                .member(request.member().memberId())
-                                .ifPresent(onSynced);
-                    }
-                    reply.accept(response);
-                });
+        return withoutRecords(() -> {
+            if (response.error() == GroupError.NONE) {
+                stored.consumerGroup().member(request.member().memberId()).ifPresent(onSynced);
+            }
+            reply.accept(response);
+        });
     }
 
     Decided<Effect> leave(List<MemberIdentity> members, Consumer<List<GroupError>> reply) {

@@ -310,12 +310,11 @@ final class ClassicGroups implements ShardService {
                         (value, failure) -> ports.loop().submit(() -> unanswered.remove(number)));
         var unusedFailure =
                 enqueue(groupId, rule)
-                        .whenComplete(
-                                (effect, failure) -> {
-                                    if (failure != null) {
-                                        reply.completeExceptionally(failure);
-                                    }
-                                });
+                        .whenComplete((effect, failure) -> {
+                            if (failure != null) {
+                                reply.completeExceptionally(failure);
+                            }
+                        });
     }
 
     private CompletableFuture<Effect> enqueue(

@@ -55,12 +55,11 @@ final class ConsumerGroups implements ShardService {
                 expired.cause());
         CompletableFuture<Boolean> removed = new CompletableFuture<>();
         var _ =
-                removed.whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                sessions.cancelRemoval(expired);
-                            }
-                        });
+                removed.whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        sessions.cancelRemoval(expired);
+                    }
+                });
         queue.accept(
                 ports.decisions()
                         .leave(expired.groupId(), Set.of(expired.memberId()), expired.cause()),

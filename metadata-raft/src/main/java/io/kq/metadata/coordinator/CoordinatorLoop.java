@@ -72,15 +72,12 @@ public final class CoordinatorLoop implements AutoCloseable {
      */
     public void onLeaderReady(long term) {
         ports.loop()
-                .submit(
-                        () -> {
-                            if (!closed
-                                    && (activeCoordinator == null
-                                            || activeCoordinator.term() < term)) {
-                                end();
-                                activate(term);
-                            }
-                        });
+                .submit(() -> {
+                    if (!closed && (activeCoordinator == null || activeCoordinator.term() < term)) {
+                        end();
+                        activate(term);
+                    }
+                });
     }
 
     /**
@@ -89,11 +86,10 @@ public final class CoordinatorLoop implements AutoCloseable {
      */
     public void onTermPublished(long term) {
         ports.loop()
-                .submit(
-                        () -> {
-                            publishedTerm = term;
-                            checkTermPublished();
-                        });
+                .submit(() -> {
+                    publishedTerm = term;
+                    checkTermPublished();
+                });
     }
 
     private void checkTermPublished() {
@@ -158,11 +154,10 @@ public final class CoordinatorLoop implements AutoCloseable {
 
     /** Queues a request of {@code stream}'s member, and counts it as a heartbeat. */
     public <R> CompletableFuture<R> submit(ShardOperation<R> operation, MemberStream stream) {
-        return enqueued(
-                (coordinator, reply) -> {
-                    coordinator.sessions().onActivity(stream, ports.clock().nanoTime());
-                    coordinator.enqueue(operation, reply);
-                });
+        return enqueued((coordinator, reply) -> {
+            coordinator.sessions().onActivity(stream, ports.clock().nanoTime());
+            coordinator.enqueue(operation, reply);
+        });
     }
 
     /** Queues a membership change. The future completes as for any other operation. */
@@ -173,28 +168,25 @@ public final class CoordinatorLoop implements AutoCloseable {
     <R> CompletableFuture<R> enqueued(BiConsumer<ActiveCoordinator, CompletableFuture<R>> enqueue) {
         CompletableFuture<R> reply = new CompletableFuture<>();
         ports.loop()
-                .submit(
-                        () -> {
-                            ActiveCoordinator coordinator = activeCoordinator;
-                            if (coordinator == null) {
-                                reply.completeExceptionally(
-                                        CoordinatorErrors.notCoordinator(shard));
-                            } else {
-                                enqueue.accept(coordinator, reply);
-                            }
-                        });
+                .submit(() -> {
+                    ActiveCoordinator coordinator = activeCoordinator;
+                    if (coordinator == null) {
+                        reply.completeExceptionally(CoordinatorErrors.notCoordinator(shard));
+                    } else {
+                        enqueue.accept(coordinator, reply);
+                    }
+                });
         return reply;
     }
 
     /** Runs {@code action} on the loop, or drops it if this node is not the coordinator. */
     private void ifActive(Consumer<ActiveCoordinator> action) {
         ports.loop()
-                .submit(
-                        () -> {
-                            if (activeCoordinator != null) {
-                                action.accept(activeCoordinator);
-                            }
-                        });
+                .submit(() -> {
+                    if (activeCoordinator != null) {
+                        action.accept(activeCoordinator);
+                    }
+                });
     }
 
     /**
@@ -203,20 +195,17 @@ public final class CoordinatorLoop implements AutoCloseable {
      */
     public void join(Membership membership, MemberStream stream) {
         CompletableFuture<GroupMember> joined =
-                enqueued(
-                        (coordinator, reply) -> {
-                            coordinator.sessions().onJoinStarted(membership);
-                            coordinator.pacing().onJoinStarted(membership, stream);
-                            if (!membership.known() && membership.streams().isEmpty()) {
-                                coordinator.classic().upgrade(membership.groupId());
-                            }
-                            coordinator.enqueue(ports.decisions().join(membership), reply);
-                        });
+                enqueued((coordinator, reply) -> {
+                    coordinator.sessions().onJoinStarted(membership);
+                    coordinator.pacing().onJoinStarted(membership, stream);
+                    if (!membership.known() && membership.streams().isEmpty()) {
+                        coordinator.classic().upgrade(membership.groupId());
+                    }
+                    coordinator.enqueue(ports.decisions().join(membership), reply);
+                });
         var _ =
-                joined.whenComplete(
-                        (member, failure) ->
-                                ports.loop()
-                                        .submit(() -> joined(membership, member, failure, stream)));
+                joined.whenComplete((member, failure) ->
+                        ports.loop().submit(() -> joined(membership, member, failure, stream)));
     }
 
     private void joined(
@@ -262,16 +251,14 @@ public final class CoordinatorLoop implements AutoCloseable {
 
     /** Handles a heartbeat: restarts the member's session timeout, and responds on the stream. */
     public void onHeartbeat(MemberStream stream) {
-        ifActive(
-                coordinator ->
-                        coordinator.sessions().onHeartbeat(stream, ports.clock().nanoTime()));
+        ifActive(coordinator ->
+                coordinator.sessions().onHeartbeat(stream, ports.clock().nanoTime()));
     }
 
     /** Handles a disconnect. The member is removed unless it reconnects in time (rule 2). */
     public void onDisconnect(MemberStream stream) {
-        ifActive(
-                coordinator ->
-                        coordinator.sessions().onDisconnect(stream, ports.clock().nanoTime()));
+        ifActive(coordinator ->
+                coordinator.sessions().onDisconnect(stream, ports.clock().nanoTime()));
     }
 
     /**

@@ -26,11 +26,8 @@ public record GroupActivity(int occupied, int stalled, int notReady) {
     static GroupActivity ofStreams(ShardImage image, long wallMillis) {
         long count =
                 image.groups().values().stream()
-                        .filter(
-                                known ->
-                                        known.ifConsumer()
-                                                .flatMap(ConsumerGroup::topicProblem)
-                                                .isPresent())
+                        .filter(known ->
+                                known.ifConsumer().flatMap(ConsumerGroup::topicProblem).isPresent())
                         .filter(known -> isOverdue(wallMillis - known.changedAtMillis()))
                         .count();
         return new GroupActivity(0, 0, (int) count);

@@ -28,8 +28,8 @@ import io.kq.protocol.RejectedException;
 import io.kq.protocol.TopicIdPartition;
 import io.kq.runtime.heap.StoreHeap;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -246,14 +246,11 @@ public final class GroupDecisions {
             public boolean mayGrow(ConsumerGroup group) {
                 MemberInfo info = membership.info();
                 return group.members().values().stream()
-                        .filter(
-                                member ->
-                                        member.id().equals(membership.memberId())
-                                                || (info.isStatic()
-                                                        && info.instanceId()
-                                                                .equals(
-                                                                        member.info()
-                                                                                .instanceId())))
+                        .filter(member ->
+                                member.id().equals(membership.memberId())
+                                        || (info.isStatic()
+                                                && info.instanceId()
+                                                        .equals(member.info().instanceId())))
                         .noneMatch(
                                 member -> member.info().subscription().equals(info.subscription()));
             }
@@ -261,12 +258,11 @@ public final class GroupDecisions {
             @Override
             public GroupMember reply(ConsumerGroup after) {
                 return after.member(membership.memberId())
-                        .orElseThrow(
-                                () ->
-                                        CoordinatorErrors.gone(
-                                                after,
-                                                membership.memberId(),
-                                                membership.info().instanceId()));
+                        .orElseThrow(() ->
+                                CoordinatorErrors.gone(
+                                        after,
+                                        membership.memberId(),
+                                        membership.info().instanceId()));
             }
         };
     }
@@ -381,25 +377,23 @@ public final class GroupDecisions {
      */
     public ShardOperation<Map<TopicIdPartition, Optional<RejectedException>>> commit(
             String groupId, String memberId, int epoch, Map<TopicIdPartition, Commit> commits) {
-        return ShardOperation.overtakingMembershipChanges(
-                (image, nowMillis) -> {
-                    ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
-                    OffsetMemoryCheck room = room(image, groupId);
-                    Map<TopicIdPartition, Optional<RejectedException>> outcomes = new HashMap<>();
-                    Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
-                    commits.forEach(
-                            (partition, requested) -> {
-                                CommittedOffset offset = requested.at(nowMillis);
-                                Optional<RejectedException> refusal =
-                                        refusal(group, memberId, epoch, partition)
-                                                .or(() -> room.take(partition, offset));
-                                outcomes.put(partition, refusal);
-                                if (refusal.isEmpty()) {
-                                    accepted.put(partition, offset);
-                                }
-                            });
-                    return new Decided<>(committed(groupId, accepted), outcomes);
-                });
+        return ShardOperation.overtakingMembershipChanges((image, nowMillis) -> {
+            ConsumerGroup group = image.groupOrEmpty(groupId).consumerGroup();
+            OffsetMemoryCheck room = room(image, groupId);
+            Map<TopicIdPartition, Optional<RejectedException>> outcomes = new HashMap<>();
+            Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
+            commits.forEach((partition, requested) -> {
+                CommittedOffset offset = requested.at(nowMillis);
+                Optional<RejectedException> refusal =
+                        refusal(group, memberId, epoch, partition)
+                                .or(() -> room.take(partition, offset));
+                outcomes.put(partition, refusal);
+                if (refusal.isEmpty()) {
+                    accepted.put(partition, offset);
+                }
+            });
+            return new Decided<>(committed(groupId, accepted), outcomes);
+        });
     }
 
     OffsetMemoryCheck room(ShardImage image, String groupId) {
@@ -469,17 +463,15 @@ public final class GroupDecisions {
             requireEmpty(image.groupOrEmpty(groupId).group());
             Map<TopicIdPartition, CommittedOffset> set = new HashMap<>();
             Set<UUID> ids = new HashSet<>();
-            offsets.forEach(
-                    (partition, requested) -> {
-                        CommittedOffset offset = requested.at(nowMillis);
-                        room.take(partition, offset)
-                                .ifPresent(
-                                        full -> {
-                                            throw full;
-                                        });
-                        set.put(partition, offset);
-                        ids.add(partition.topicId());
-                    });
+            offsets.forEach((partition, requested) -> {
+                CommittedOffset offset = requested.at(nowMillis);
+                room.take(partition, offset)
+                        .ifPresent(full -> {
+                            throw full;
+                        });
+                set.put(partition, offset);
+                ids.add(partition.topicId());
+            });
             GroupImage known = image.groupOrEmpty(groupId);
             List<ShardRecord> records = new ArrayList<>();
             if (known.group() instanceof ConsumerGroup) {

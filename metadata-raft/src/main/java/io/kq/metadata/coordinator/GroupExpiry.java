@@ -43,9 +43,8 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
         ShardLimits limits = ports.decisions().limits();
         if (limits.expiresUnsubscribed().getAsBoolean()) {
             ports.offsetsRetention()
-                    .ifPresent(
-                            retention ->
-                                    expireOffsets(image.without(expired), retention, nowMillis));
+                    .ifPresent(retention ->
+                            expireOffsets(image.without(expired), retention, nowMillis));
         }
         if (limits.evictsGroups().getAsBoolean()) {
             evict(image.without(expired), limits, nowMillis);
@@ -77,13 +76,12 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
                 };
         var _ =
                 queue.run(removal)
-                        .thenAccept(
-                                count ->
-                                        LOG.info(
-                                                "Expired offsets of unsubscribed topics group={}"
-                                                        + " partitions={}",
-                                                groupId,
-                                                count));
+                        .thenAccept(count ->
+                                LOG.info(
+                                        "Expired offsets of unsubscribed topics group={}"
+                                                + " partitions={}",
+                                        groupId,
+                                        count));
     }
 
     private boolean isExpired(GroupImage group, long nowMillis) {
@@ -133,11 +131,10 @@ record GroupExpiry(CoordinatorPorts ports, OperationQueue queue) {
     private void delete(String groupId, Duration idleMin, Runnable onDeleted) {
         var _ =
                 queue.run(ports.decisions().expire(groupId, idleMin))
-                        .thenAccept(
-                                deleted -> {
-                                    if (deleted) {
-                                        onDeleted.run();
-                                    }
-                                });
+                        .thenAccept(deleted -> {
+                            if (deleted) {
+                                onDeleted.run();
+                            }
+                        });
     }
 }

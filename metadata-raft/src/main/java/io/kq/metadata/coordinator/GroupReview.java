@@ -94,13 +94,12 @@ final class GroupReview {
     private void change(AffectedGroup group, ShardBatchBuilder batch) {
         CompletableFuture<Boolean> changed = new CompletableFuture<>();
         var _ =
-                changed.whenComplete(
-                        (done, failure) -> {
-                            if (failure instanceof RejectedException rejection
-                                    && rejection.code() == ErrorCode.NOT_READY) {
-                                defer(group);
-                            }
-                        });
+                changed.whenComplete((done, failure) -> {
+                    if (failure instanceof RejectedException rejection
+                            && rejection.code() == ErrorCode.NOT_READY) {
+                        defer(group);
+                    }
+                });
         if (ports.committed().get().groupOrEmpty(group.groupId()).ifShare().isPresent()) {
             batch.add(ShareDecisions.topicsDeleted(group.groupId(), group.gone()), changed);
             // If the shard is full this fails, and the next periodic review tries again.

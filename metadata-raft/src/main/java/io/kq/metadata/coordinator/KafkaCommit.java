@@ -81,14 +81,13 @@ final class KafkaCommit implements ShardOperation<CommitOutcome>, Group.Visitor<
         OffsetMemoryCheck room = decisions.room(image, groupId);
         Map<TopicIdPartition, CommittedOffset> accepted = new HashMap<>();
         Map<TopicIdPartition, RejectedException> rejected = new HashMap<>();
-        commits.forEach(
-                (partition, commit) -> {
-                    CommittedOffset offset = withRetention(commit.at(nowMillis));
-                    room.take(partition, offset)
-                            .ifPresentOrElse(
-                                    full -> rejected.put(partition, full),
-                                    () -> accepted.put(partition, offset));
-                });
+        commits.forEach((partition, commit) -> {
+            CommittedOffset offset = withRetention(commit.at(nowMillis));
+            room.take(partition, offset)
+                    .ifPresentOrElse(
+                            full -> rejected.put(partition, full),
+                            () -> accepted.put(partition, offset));
+        });
         List<ShardRecord> records = new ArrayList<>();
         if (!accepted.isEmpty()) {
             if (group.isEmpty()) {

@@ -34,16 +34,15 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
     @Override
     public CompletableFuture<ShareHeartbeatReply> heartbeat(ShareHeartbeat heartbeat) {
         return confirmed(
-                loop.<ShareHeartbeatReply>enqueued(
-                        (coordinator, reply) -> {
-                            if (coordinator.isStalled()) {
-                                // This node cannot commit, so the member should look for a newer
-                                // coordinator. The heartbeat still restarts its session timeout
-                                // here.
-                                reply.completeExceptionally(coordinator.quorumLost());
-                            }
-                            coordinator.shareGroups().heartbeat(heartbeat, reply);
-                        }));
+                loop.<ShareHeartbeatReply>enqueued((coordinator, reply) -> {
+                    if (coordinator.isStalled()) {
+                        // This node cannot commit, so the member should look for a newer
+                        // coordinator. The heartbeat still restarts its session timeout
+                        // here.
+                        reply.completeExceptionally(coordinator.quorumLost());
+                    }
+                    coordinator.shareGroups().heartbeat(heartbeat, reply);
+                }));
     }
 
     @Override
@@ -55,12 +54,11 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
     public CompletableFuture<Map<TopicIdPartition, ShareStart>> starts(
             String groupId, Set<TopicIdPartition> partitions) {
         return committed()
-                .thenApply(
-                        image ->
-                                image.groupOrEmpty(groupId)
-                                        .ifShare()
-                                        .map(group -> select(group, partitions))
-                                        .orElse(Map.of()));
+                .thenApply(image ->
+                        image.groupOrEmpty(groupId)
+                                .ifShare()
+                                .map(group -> select(group, partitions))
+                                .orElse(Map.of()));
     }
 
     private static Map<TopicIdPartition, ShareStart> select(
@@ -98,14 +96,11 @@ record LocalShareGroups(CoordinatorLoop loop) implements ShareGroupCoordinator {
 
     /** Delays an error in {@link #FROM_STATE} until this node has confirmed that it still leads. */
     private <R> CompletableFuture<R> confirmed(CompletableFuture<R> decided) {
-        return decided.exceptionallyCompose(
-                failure ->
-                        failure instanceof RejectedException error
-                                        && FROM_STATE.contains(error.code())
-                                ? committed()
-                                        .thenCompose(
-                                                stillLeader ->
-                                                        CompletableFuture.<R>failedFuture(failure))
-                                : CompletableFuture.<R>failedFuture(failure));
+        return decided.exceptionallyCompose(failure ->
+                failure instanceof RejectedException error && FROM_STATE.contains(error.code())
+                        ? committed()
+                                .thenCompose(
+                                        stillLeader -> CompletableFuture.<R>failedFuture(failure))
+                        : CompletableFuture.<R>failedFuture(failure));
     }
 }

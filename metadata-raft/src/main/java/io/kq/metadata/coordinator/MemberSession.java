@@ -77,7 +77,7 @@ final class MemberSession {
 
     /** Attaches the member's stream, and returns the stream that this replaces, if any. */
     @SuppressWarnings("ReferenceEquality")
-Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNanos) {
+    Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNanos) {
         MemberStream old = stream;
         stream = next;
         info = member.info();
@@ -100,7 +100,7 @@ Optional<MemberStream> attach(MemberStream next, GroupMember member, long nowNan
 
     /** Starts the disconnect timer, unless the member has another stream by now. */
     @SuppressWarnings("ReferenceEquality")
-void detach(MemberStream closed, long nowNanos) {
+    void detach(MemberStream closed, long nowNanos) {
         if (stream == closed) {
             stream = null;
             lastHeartbeatNanos = nowNanos;

@@ -36,17 +36,11 @@ final class MemberSessions {
     MemberSessions(ShardImage image, long nowNanos) {
         for (GroupImage known : image.groups().values()) {
             known.ifConsumer()
-                    .ifPresent(
-                            group ->
-                                    group.members()
-                                            .values()
-                                            .forEach(
-                                                    member ->
-                                                            put(
-                                                                    new MemberSession(
-                                                                            group.id(),
-                                                                            member,
-                                                                            nowNanos))));
+                    .ifPresent(group ->
+                            group.members()
+                                    .values()
+                                    .forEach(member ->
+                                            put(new MemberSession(group.id(), member, nowNanos))));
         }
     }
 
@@ -99,11 +93,10 @@ final class MemberSessions {
             put(session);
         }
         session.attach(stream, member, nowNanos)
-                .ifPresent(
-                        old -> {
-                            byStream.remove(old);
-                            old.fenced(CoordinatorErrors.replaced(member.id()));
-                        });
+                .ifPresent(old -> {
+                    byStream.remove(old);
+                    old.fenced(CoordinatorErrors.replaced(member.id()));
+                });
         byStream.put(stream, session);
         scheduleCheck(session);
         stream.joined(member);
@@ -185,13 +178,12 @@ final class MemberSessions {
                 members.remove(session.memberId);
                 deadlines.remove(session);
                 session.stream()
-                        .ifPresent(
-                                stream -> {
-                                    byStream.remove(stream);
-                                    stream.fenced(
-                                            CoordinatorErrors.gone(
-                                                    group, session.memberId, session.instanceId()));
-                                });
+                        .ifPresent(stream -> {
+                            byStream.remove(stream);
+                            stream.fenced(
+                                    CoordinatorErrors.gone(
+                                            group, session.memberId, session.instanceId()));
+                        });
             }
         }
         if (members.isEmpty()) {
@@ -214,9 +206,8 @@ final class MemberSessions {
     /** Extends the timers of all sessions by the length of a coordinator pause. */
     void extendTimers(long nanos) {
         groups.values()
-                .forEach(
-                        members ->
-                                members.values().forEach(session -> session.extendTimers(nanos)));
+                .forEach(members ->
+                        members.values().forEach(session -> session.extendTimers(nanos)));
     }
 
     /**
@@ -231,11 +222,9 @@ final class MemberSessions {
         List<ExpiredMember> expired = new ArrayList<>();
         for (MemberSession session : deadlines.takeDue(nowNanos)) {
             session.takeExpiryReason(nowNanos)
-                    .ifPresent(
-                            cause ->
-                                    expired.add(
-                                            new ExpiredMember(
-                                                    session.groupId, session.memberId, cause)));
+                    .ifPresent(cause ->
+                            expired.add(
+                                    new ExpiredMember(session.groupId, session.memberId, cause)));
             scheduleCheck(session);
         }
         return expired;

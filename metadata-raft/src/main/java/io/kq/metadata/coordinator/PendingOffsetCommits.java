@@ -70,9 +70,8 @@ final class PendingOffsetCommits {
                 .thenCompose(Supplier::get)
                 .thenComposeAsync(
                         key ->
-                                queue.run(
-                                        (image, now) ->
-                                                decide(offsets, key, registration, image, now)),
+                                queue.run((image, now) ->
+                                        decide(offsets, key, registration, image, now)),
                         loop)
                 .whenCompleteAsync((outcome, failure) -> unregister(sender, registration), loop);
     }
@@ -116,14 +115,11 @@ final class PendingOffsetCommits {
             image.groupOrEmpty(groupId)
                     .pending()
                     .of(transaction)
-                    .forEach(
-                            (partition, earlier) ->
-                                    pending.computeIfPresent(
-                                            partition,
-                                            (same, sent) ->
-                                                    sent.offset() < earlier.offset()
-                                                            ? earlier
-                                                            : sent));
+                    .forEach((partition, earlier) ->
+                            pending.computeIfPresent(
+                                    partition,
+                                    (same, sent) ->
+                                            sent.offset() < earlier.offset() ? earlier : sent));
         }
         decisions.room(image, groupId).requirePending(pending);
         List<ShardRecord> records = new ArrayList<>();
@@ -210,14 +206,11 @@ final class PendingOffsetCommits {
                 registered.getOrDefault(new Sender(groupId, transaction.producerId()), List.of())) {
             one.ended = Math.max(one.ended, transaction.number());
         }
-        return queue.run(
-                (image, nowMillis) -> {
-                    boolean pending =
-                            !image.groupOrEmpty(groupId).pending().of(transaction).isEmpty();
-                    ShardRecord resolved =
-                            new ShardRecord.PendingOffsetsResolved(
-                                    groupId, transaction, marker.commit());
-                    return new Decided<>(pending ? List.of(resolved) : List.of(), pending, true);
-                });
+        return queue.run((image, nowMillis) -> {
+            boolean pending = !image.groupOrEmpty(groupId).pending().of(transaction).isEmpty();
+            ShardRecord resolved =
+                    new ShardRecord.PendingOffsetsResolved(groupId, transaction, marker.commit());
+            return new Decided<>(pending ? List.of(resolved) : List.of(), pending, true);
+        });
     }
 }

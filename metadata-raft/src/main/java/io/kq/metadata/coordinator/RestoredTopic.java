@@ -30,20 +30,15 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
     /** Writes the positions of one shard's groups, also of those with members. Idempotent. */
     public CompletableFuture<Void> write(List<GroupPositions> groups, CoordinatorLoop loop) {
         CompletableFuture<Boolean> written =
-                loop.<Boolean>enqueued(
-                        (coordinator, reply) -> {
-                            coordinator.topicSweep().expect(id);
-                            reply.complete(true);
-                        });
-        return written.thenCompose(
-                expected ->
-                        CompletableFuture.allOf(
-                                groups.stream()
-                                        .map(
-                                                group ->
-                                                        loop.submit(
-                                                                operation(group, loop.decisions())))
-                                        .toArray(CompletableFuture<?>[]::new)));
+                loop.<Boolean>enqueued((coordinator, reply) -> {
+                    coordinator.topicSweep().expect(id);
+                    reply.complete(true);
+                });
+        return written.thenCompose(expected ->
+                CompletableFuture.allOf(
+                        groups.stream()
+                                .map(group -> loop.submit(operation(group, loop.decisions())))
+                                .toArray(CompletableFuture<?>[]::new)));
     }
 
     private ShardOperation<Boolean> operation(GroupPositions group, GroupDecisions decisions) {
@@ -69,11 +64,10 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
         ShareGroup before = image.shareGroupOrEmpty(group.groupId());
         Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
         group.queues()
-                .forEach(
-                        (partition, at) ->
-                                starts.put(
-                                        new TopicIdPartition(id, partition),
-                                        ShareStart.of(at, leaderEpoch)));
+                .forEach((partition, at) ->
+                        starts.put(
+                                new TopicIdPartition(id, partition),
+                                ShareStart.of(at, leaderEpoch)));
         starts.keySet().removeIf(before.starts()::containsKey);
         if (starts.isEmpty()) {
             return List.of();
@@ -93,15 +87,11 @@ public record RestoredTopic(String name, UUID id, int partitionCount, int leader
             GroupPositions group, GroupDecisions decisions, ShardImage image, long nowMillis) {
         Map<TopicIdPartition, CommittedOffset> offsets = new HashMap<>();
         group.offsets()
-                .forEach(
-                        (partition, at) ->
-                                offsets.put(
-                                        new TopicIdPartition(id, partition),
-                                        new CommittedOffset(
-                                                at.offset(),
-                                                at.leaderEpoch(),
-                                                at.metadata(),
-                                                nowMillis)));
+                .forEach((partition, at) ->
+                        offsets.put(
+                                new TopicIdPartition(id, partition),
+                                new CommittedOffset(
+                                        at.offset(), at.leaderEpoch(), at.metadata(), nowMillis)));
         offsets.keySet().removeAll(image.groupOrEmpty(group.groupId()).partitionsWithOffsets());
         if (offsets.isEmpty()) {
             return List.of();

@@ -146,11 +146,10 @@ final class ShardBatchBuilder {
             if (tryAddRecords(decided.records())) {
                 needsConfirmation |= decided.confirmed();
                 operation.onAccepted(decided.reply());
-                responses.add(
-                        () -> {
-                            operation.onCommitted(decided.reply());
-                            reply.complete(decided.reply());
-                        });
+                responses.add(() -> {
+                    operation.onCommitted(decided.reply());
+                    reply.complete(decided.reply());
+                });
             } else {
                 postponed.add(new Postponed(next -> next.add(operation, reply), reply));
             }
@@ -277,10 +276,9 @@ final class ShardBatchBuilder {
                 postponed.addAll(pending.retries);
             }
         } catch (RejectedException rejection) {
-            responses.add(
-                    () ->
-                            pending.replies.forEach(
-                                    reply -> reply.future().completeExceptionally(rejection)));
+            responses.add(() ->
+                    pending.replies.forEach(
+                            reply -> reply.future().completeExceptionally(rejection)));
         }
     }
 

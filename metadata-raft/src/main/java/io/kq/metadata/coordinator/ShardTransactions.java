@@ -186,12 +186,11 @@ final class ShardTransactions implements ShardService {
         return completions
                 .await(id, status)
                 .thenApply(written -> status)
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedFuture(
-                                        failure.getCause() instanceof RejectedException rejection
-                                                ? unacknowledged(id, rejection)
-                                                : failure));
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(
+                                failure.getCause() instanceof RejectedException rejection
+                                        ? unacknowledged(id, rejection)
+                                        : failure));
     }
 
     private static RejectedException unacknowledged(String id, RejectedException cause) {
@@ -228,13 +227,9 @@ final class ShardTransactions implements ShardService {
         completions.flush();
         deadlines
                 .takeExpired()
-                .forEach(
-                        (id, transaction) -> {
-                            var _ =
-                                    handle(
-                                            id,
-                                            new TransactionRequest.Abort(Optional.of(transaction)));
-                        });
+                .forEach((id, transaction) -> {
+                    var _ = handle(id, new TransactionRequest.Abort(Optional.of(transaction)));
+                });
         long now = ports.clock().nanoTime();
         long intervalNanos = environment.idExpiration().toNanos() / SWEEPS_PER_EXPIRATION;
         if (now - sweptNanos >= Math.min(SWEEP.toNanos(), intervalNanos)) {
@@ -253,12 +248,9 @@ final class ShardTransactions implements ShardService {
         Map<Boolean, List<Transaction>> byExpiry =
                 table.byId().values().stream()
                         .collect(
-                                Collectors.partitioningBy(
-                                        one ->
-                                                one.status()
-                                                        .isExpired(
-                                                                environment.idExpiration(),
-                                                                nowMillis)));
+                                Collectors.partitioningBy(one ->
+                                        one.status()
+                                                .isExpired(environment.idExpiration(), nowMillis)));
         List<Transaction> expired = byExpiry.getOrDefault(true, List.of());
         long keptBytes =
                 table.heldBytes() - expired.stream().mapToLong(Transaction::heldBytes).sum();

@@ -35,12 +35,11 @@ record ShareDecisions(GroupDecisions decisions) {
     /** The group; fails with GROUP_NOT_FOUND. */
     static ShareGroup existing(ShardImage image, String groupId) {
         return image.group(groupId)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                                ErrorCode.GROUP_NOT_FOUND,
-                                                "Share group '" + groupId + "' does not exist.")
-                                        .with("name", groupId))
+                .orElseThrow(() ->
+                        new RejectedException(
+                                        ErrorCode.GROUP_NOT_FOUND,
+                                        "Share group '" + groupId + "' does not exist.")
+                                .with("name", groupId))
                 .group()
                 .asShare();
     }
@@ -83,12 +82,11 @@ record ShareDecisions(GroupDecisions decisions) {
             GroupDecisions.requireEmpty(before);
             Set<String> stored =
                     names.stream()
-                            .filter(
-                                    name ->
-                                            before.topics()
-                                                            .getOrDefault(name, ShareGroup.AWAITED)
-                                                            .partitionCount()
-                                                    > 0)
+                            .filter(name ->
+                                    before.topics()
+                                                    .getOrDefault(name, ShareGroup.AWAITED)
+                                                    .partitionCount()
+                                            > 0)
                             .collect(Collectors.toSet());
             return decided(before, ShareOffsetRules.delete(before, names), nowMillis, stored);
         };

@@ -53,15 +53,12 @@ final class ShareGroups implements ShardService {
         this.originNanos = ports.clock().nanoTime();
         for (GroupImage known : image.groups().values()) {
             known.ifShare()
-                    .ifPresent(
-                            group ->
-                                    group.members()
-                                            .forEach(
-                                                    (id, member) ->
-                                                            onActivity(
-                                                                    new Member(group.id(), id),
-                                                                    member.profile()
-                                                                            .sessionMillis())));
+                    .ifPresent(group ->
+                            group.members()
+                                    .forEach((id, member) ->
+                                            onActivity(
+                                                    new Member(group.id(), id),
+                                                    member.profile().sessionMillis())));
         }
     }
 
@@ -90,10 +87,9 @@ final class ShareGroups implements ShardService {
                             .get()
                             .group(heartbeat.groupId())
                             .flatMap(GroupImage::ifShare)
-                            .filter(
-                                    group ->
-                                            ShareMembership.isRoutine(
-                                                    group, heartbeat, ports.decisions().topics()));
+                            .filter(group ->
+                                    ShareMembership.isRoutine(
+                                            group, heartbeat, ports.decisions().topics()));
             if (unchanged.isPresent()) {
                 reply.complete(ShareMembership.reply(unchanged.get(), heartbeat));
                 return;

@@ -125,10 +125,8 @@ final class TopicSweep {
                 consumer(group -> !Collections.disjoint(group.partitionCounts().keySet(), removed)),
                 // A streams group also depends on changelog topics, to which nobody subscribes.
                 consumer(group -> !group.isEmpty() && group.streams().isPresent())
-                        .or(
-                                known ->
-                                        !changed.byName().isEmpty()
-                                                && maySubscribeTo(known, changed)));
+                        .or(known ->
+                                !changed.byName().isEmpty() && maySubscribeTo(known, changed)));
     }
 
     private static boolean maySubscribeTo(GroupImage known, TopicIndex changed) {
@@ -140,10 +138,9 @@ final class TopicSweep {
                         .anyMatch(isChanged)
                 || known.ifConsumer().stream()
                         .flatMap(group -> group.subscriptions().stream())
-                        .anyMatch(
-                                one ->
-                                        !one.topicPattern().isEmpty()
-                                                || one.topicNames().stream().anyMatch(isChanged));
+                        .anyMatch(one ->
+                                !one.topicPattern().isEmpty()
+                                        || one.topicNames().stream().anyMatch(isChanged));
     }
 
     /** Selects the groups to review after a change of ACLs. */
@@ -209,11 +206,10 @@ final class TopicSweep {
             topics.add(partition.topicId());
         }
         group.ifShare()
-                .ifPresent(
-                        share ->
-                                share.starts()
-                                        .keySet()
-                                        .forEach(partition -> topics.add(partition.topicId())));
+                .ifPresent(share ->
+                        share.starts()
+                                .keySet()
+                                .forEach(partition -> topics.add(partition.topicId())));
         return topics;
     }
 }

@@ -132,12 +132,11 @@ final class TransactionCompletions {
         long ticket = nextTicket++;
         completion.waiting().put(ticket, written);
         waitingCount++;
-        return written.whenComplete(
-                (done, failure) -> {
-                    timeout.cancel();
-                    var _ = completion.waiting().remove(ticket);
-                    waitingCount--;
-                });
+        return written.whenComplete((done, failure) -> {
+            timeout.cancel();
+            var _ = completion.waiting().remove(ticket);
+            waitingCount--;
+        });
     }
 
     /**
@@ -149,10 +148,8 @@ final class TransactionCompletions {
             if (one.getValue().delivery().isDone()) {
                 String id = one.getKey();
                 var _ =
-                        queue.run(
-                                (image, nowMillis) ->
-                                        new ShardOperation.Decided<>(
-                                                completionOf(id, image), true));
+                        queue.run((image, nowMillis) ->
+                                new ShardOperation.Decided<>(completionOf(id, image), true));
             }
         }
     }

@@ -83,16 +83,12 @@ public final class TransactionCoordinator {
 
     /** Returns the state of a transactional id, or empty if the id does not exist. */
     public CompletableFuture<Optional<Transaction>> describe(String id) {
-        return call(
-                coordinator ->
-                        coordinator.run(
-                                ShardOperation.read(
-                                        image ->
-                                                image.transactions()
-                                                        .get(id)
-                                                        .map(
-                                                                coordinator.transactions()
-                                                                        ::current))));
+        return call(coordinator ->
+                coordinator.run(
+                        ShardOperation.read(image ->
+                                image.transactions()
+                                        .get(id)
+                                        .map(coordinator.transactions()::current))));
     }
 
     /**
@@ -101,28 +97,19 @@ public final class TransactionCoordinator {
      * @param afterId empty for the first page
      */
     public CompletableFuture<List<Transaction>> list(String afterId, int limit) {
-        return call(
-                coordinator ->
-                        coordinator.run(
-                                ShardOperation.read(
-                                        image ->
-                                                page(
-                                                        image,
-                                                        coordinator.transactions(),
-                                                        afterId,
-                                                        limit))));
+        return call(coordinator ->
+                coordinator.run(
+                        ShardOperation.read(
+                                image -> page(image, coordinator.transactions(), afterId, limit))));
     }
 
     private static List<Transaction> page(
             ShardImage image, ShardTransactions transactions, String afterId, int limit) {
         return image.transactions().byId().tailMap(afterId, false).values().stream()
                 .limit(limit)
-                .map(
-                        one ->
-                                new Transaction(
-                                        one.id(),
-                                        transactions.current(one).status(),
-                                        Participants.NONE))
+                .map(one ->
+                        new Transaction(
+                                one.id(), transactions.current(one).status(), Participants.NONE))
                 .toList();
     }
 
@@ -145,18 +132,16 @@ public final class TransactionCoordinator {
     }
 
     private <R> CompletableFuture<R> call(Function<ActiveCoordinator, CompletableFuture<R>> work) {
-        return loop.enqueued(
-                (coordinator, reply) -> {
-                    var _ =
-                            work.apply(coordinator)
-                                    .whenComplete(
-                                            (value, failure) -> {
-                                                if (failure == null) {
-                                                    reply.complete(value);
-                                                } else {
-                                                    reply.completeExceptionally(failure);
-                                                }
-                                            });
-                });
+        return loop.enqueued((coordinator, reply) -> {
+            var _ =
+                    work.apply(coordinator)
+                            .whenComplete((value, failure) -> {
+                                if (failure == null) {
+                                    reply.complete(value);
+                                } else {
+                                    reply.completeExceptionally(failure);
+                                }
+                            });
+        });
     }
 }

@@ -30,11 +30,9 @@ final class UnsubscribedOffsets {
         }
         Set<TopicIdPartition> old =
                 group.offsets().entrySet().stream()
-                        .filter(
-                                one ->
-                                        nowMillis - one.getValue().atMillis()
-                                                        >= retention.toMillis()
-                                                && one.getValue().keptUntilMillis() <= nowMillis)
+                        .filter(one ->
+                                nowMillis - one.getValue().atMillis() >= retention.toMillis()
+                                        && one.getValue().keptUntilMillis() <= nowMillis)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
         if (old.isEmpty()) {
@@ -44,11 +42,10 @@ final class UnsubscribedOffsets {
                 group.group().isEmpty()
                         ? recentlyCommitted(group, old, retention, nowMillis)
                         : subscribed(group, topics);
-        return inUse.map(
-                        ids ->
-                                old.stream()
-                                        .filter(one -> !ids.contains(one.topicId()))
-                                        .collect(Collectors.toSet()))
+        return inUse.map(ids ->
+                        old.stream()
+                                .filter(one -> !ids.contains(one.topicId()))
+                                .collect(Collectors.toSet()))
                 .orElse(Set.of());
     }
 
@@ -68,13 +65,11 @@ final class UnsubscribedOffsets {
         Set<UUID> ids = new HashSet<>();
         group.pending().partitions().forEach(partition -> ids.add(partition.topicId()));
         group.offsets()
-                .forEach(
-                        (partition, offset) -> {
-                            if (!old.contains(partition)
-                                    || offset.author() == OffsetAuthor.MIRROR) {
-                                ids.add(partition.topicId());
-                            }
-                        });
+                .forEach((partition, offset) -> {
+                    if (!old.contains(partition) || offset.author() == OffsetAuthor.MIRROR) {
+                        ids.add(partition.topicId());
+                    }
+                });
         return Optional.of(ids);
     }
 

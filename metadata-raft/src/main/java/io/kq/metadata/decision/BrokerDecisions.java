@@ -255,10 +255,8 @@ public final class BrokerDecisions {
      */
     public boolean hasHandedOver(int brokerId, MetadataImage image) {
         return image.partitionsOn(brokerId).stream()
-                .allMatch(
-                        ref ->
-                                stateForShutdown(ref.topic(), ref.state(), brokerId, image)
-                                        .isEmpty());
+                .allMatch(ref ->
+                        stateForShutdown(ref.topic(), ref.state(), brokerId, image).isEmpty());
     }
 
     /**
@@ -267,13 +265,9 @@ public final class BrokerDecisions {
      */
     public boolean awaitsDemoted(int brokerId, MetadataImage image) {
         return image.partitionsOn(brokerId).stream()
-                .anyMatch(
-                        ref ->
-                                Demotion.awaitsRejoin(
-                                        brokerId,
-                                        ref.state(),
-                                        ref.topic().minIsr(ref.state()),
-                                        image));
+                .anyMatch(ref ->
+                        Demotion.awaitsRejoin(
+                                brokerId, ref.state(), ref.topic().minIsr(ref.state()), image));
     }
 
     /**

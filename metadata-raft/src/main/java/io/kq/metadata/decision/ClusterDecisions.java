@@ -77,14 +77,12 @@ public final class ClusterDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         operation
                 .coordinators()
-                .forEach(
-                        (shard, reported) -> {
-                            if (image.coordination().isNews(shard, reported)) {
-                                records.add(
-                                        new CoordinatorChanged(
-                                                shard, reported.nodeId(), reported.term()));
-                            }
-                        });
+                .forEach((shard, reported) -> {
+                    if (image.coordination().isNews(shard, reported)) {
+                        records.add(
+                                new CoordinatorChanged(shard, reported.nodeId(), reported.term()));
+                    }
+                });
         return records.isEmpty() ? Decision.nothing(false) : Decision.of(records, true);
     }
 

@@ -69,16 +69,14 @@ public final class ConfigDecisions {
         InternalTopics.protectConfigs(topic, operation.changes().keySet());
         List<MetadataRecord> records = new ArrayList<>();
         normalized(operation.changes())
-                .forEach(
-                        (key, requested) -> {
-                            Optional<String> value = requested.map(set -> merged(topic, key, set));
-                            value.ifPresent(set -> ConfigLevels.requireForTopic(key, set, image));
-                            Optional<String> currentValue =
-                                    Optional.ofNullable(topic.configs().get(key));
-                            if (!currentValue.equals(value)) {
-                                records.add(new TopicConfigChanged(topic.id(), key, value));
-                            }
-                        });
+                .forEach((key, requested) -> {
+                    Optional<String> value = requested.map(set -> merged(topic, key, set));
+                    value.ifPresent(set -> ConfigLevels.requireForTopic(key, set, image));
+                    Optional<String> currentValue = Optional.ofNullable(topic.configs().get(key));
+                    if (!currentValue.equals(value)) {
+                        records.add(new TopicConfigChanged(topic.id(), key, value));
+                    }
+                });
         if (records.isEmpty()) {
             return Decision.nothing(topic.id());
         }
@@ -259,11 +257,10 @@ public final class ConfigDecisions {
                 new TreeMap<>(
                         Comparator.<String, Boolean>comparing(TierMode.BACKUP_SETTING::equals)
                                 .thenComparing(Comparator.naturalOrder()));
-        changes.forEach(
-                (key, value) -> {
-                    TopicConfig config = TopicConfig.require(key);
-                    normalized.put(key, value.map(config::normalize));
-                });
+        changes.forEach((key, value) -> {
+            TopicConfig config = TopicConfig.require(key);
+            normalized.put(key, value.map(config::normalize));
+        });
         return normalized;
     }
 }

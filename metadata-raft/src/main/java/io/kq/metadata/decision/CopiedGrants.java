@@ -23,8 +23,8 @@ import io.kq.protocol.mirror.MirrorNote;
 import io.kq.protocol.mirror.MirrorNotes;
 import io.kq.protocol.mirror.MirrorNotes.Origin;
 import io.kq.protocol.scram.ScramCredential;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -205,14 +205,10 @@ public final class CopiedGrants {
     private boolean servesMovedApplication(AclBinding acl) {
         return !movedTopics.isEmpty()
                 && image.acls().bindings().stream()
-                        .filter(
-                                other ->
-                                        AclPatterns.mayBeSameClient(
-                                                acl.principal(), other.principal()))
-                        .anyMatch(
-                                other ->
-                                        movedTopics.stream()
-                                                .anyMatch(topic -> grants(other, topic)));
+                        .filter(other ->
+                                AclPatterns.mayBeSameClient(acl.principal(), other.principal()))
+                        .anyMatch(other ->
+                                movedTopics.stream().anyMatch(topic -> grants(other, topic)));
     }
 
     /** Replaces the grant with literal ACLs, so that the existing topics keep their access. */

@@ -95,11 +95,10 @@ public final class DrainDecisions {
 
     static BrokerImage require(int brokerId, MetadataImage image) {
         return image.broker(brokerId)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.BROKER_NOT_FOUND,
-                                        "No broker has the id " + brokerId + "."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.BROKER_NOT_FOUND,
+                                "No broker has the id " + brokerId + "."));
     }
 
     /** How many partitions the broker leads. */

@@ -140,13 +140,12 @@ public final class ElectionDecisions {
     /** Returns the reports of brokers that are unfenced and have not registered again since. */
     static List<Answer> present(LogSurvey survey, MetadataImage image) {
         return survey.answers().stream()
-                .filter(
-                        report -> {
-                            BrokerImage broker = image.brokers().get(report.brokerId());
-                            return broker != null
-                                    && !broker.fenced()
-                                    && broker.brokerEpoch() == report.brokerEpoch();
-                        })
+                .filter(report -> {
+                    BrokerImage broker = image.brokers().get(report.brokerId());
+                    return broker != null
+                            && !broker.fenced()
+                            && broker.brokerEpoch() == report.brokerEpoch();
+                })
                 .toList();
     }
 

@@ -48,12 +48,11 @@ public record ElectionResult(
         List<LogEnd> ends =
                 answers.stream()
                         .filter(answer -> answer.log().readable())
-                        .map(
-                                answer ->
-                                        new LogEnd(
-                                                answer.brokerId(),
-                                                answer.log().lastEpoch(),
-                                                answer.log().endOffset()))
+                        .map(answer ->
+                                new LogEnd(
+                                        answer.brokerId(),
+                                        answer.log().lastEpoch(),
+                                        answer.log().endOffset()))
                         .toList();
         return new ElectionResult(partition, elected, leader, logEndOffset, hadAll, refusal, ends);
     }

@@ -333,15 +333,14 @@ public final class KeptTopicDecisions {
     private static TopicCreated inEpoch(TopicCreated topic, UUID id, int leaderEpoch) {
         List<PartitionState> partitions =
                 topic.partitions().stream()
-                        .map(
-                                first ->
-                                        new PartitionState(
-                                                first.replicas(),
-                                                first.isr(),
-                                                first.elr(),
-                                                first.leader(),
-                                                leaderEpoch,
-                                                0))
+                        .map(first ->
+                                new PartitionState(
+                                        first.replicas(),
+                                        first.isr(),
+                                        first.elr(),
+                                        first.leader(),
+                                        leaderEpoch,
+                                        0))
                         .toList();
         return new TopicCreated(
                 id,

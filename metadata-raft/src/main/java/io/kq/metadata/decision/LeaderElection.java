@@ -119,12 +119,11 @@ public final class LeaderElection implements Decision.Decider<List<ElectionResul
         }
         List<Answer> present = ElectionDecisions.present(survey, image);
         Optional<Answer> largest = ElectionDecisions.largest(present, partition);
-        largest.ifPresent(
-                leader ->
-                        results.put(
-                                id,
-                                ElectionResult.uncleanly(id, leader, hadAll(partition))
-                                        .withRunningLogs(present)));
+        largest.ifPresent(leader ->
+                results.put(
+                        id,
+                        ElectionResult.uncleanly(id, leader, hadAll(partition))
+                                .withRunningLogs(present)));
         return largest.map(leader -> ElectionDecisions.ledUncleanly(partition, leader, image));
     }
 

@@ -104,14 +104,11 @@ public final class LogComparison {
                                 .thenComparingLong(answer -> answer.log().endOffset())
                                 .thenComparingLong(answer -> answer.log().deletedTo())
                                 .thenComparing(byReplicaOrder()))
-                .or(
-                        () ->
-                                contenders.stream()
-                                        .filter(
-                                                log ->
-                                                        rank(log) == PRESUMED_COMPLETE
-                                                                && !lacksOldestRecords(log))
-                                        .findFirst())
+                .or(() ->
+                        contenders.stream()
+                                .filter(log ->
+                                        rank(log) == PRESUMED_COMPLETE && !lacksOldestRecords(log))
+                                .findFirst())
                 .filter(candidate -> !mayRestoreDeletedRecords(candidate))
                 .map(this::elect)
                 .orElseGet(Undecidable::new);
@@ -168,10 +165,8 @@ public final class LogComparison {
                 && answers.stream()
                         .map(Answer::log)
                         .filter(other -> other.readable() && other.deletedTo() > start)
-                        .anyMatch(
-                                other ->
-                                        other.evidence().acceptedEpoch()
-                                                > log.evidence().acceptedEpoch());
+                        .anyMatch(other ->
+                                other.evidence().acceptedEpoch() > log.evidence().acceptedEpoch());
     }
 
     /**
@@ -201,10 +196,9 @@ public final class LogComparison {
         long deleted = knownDeletion(log);
         return answers.stream()
                 .map(Answer::log)
-                .anyMatch(
-                        other ->
-                                Math.max(deleted, other.startOffset())
-                                        < Math.min(log.startOffset(), other.endOffset()));
+                .anyMatch(other ->
+                        Math.max(deleted, other.startOffset())
+                                < Math.min(log.startOffset(), other.endOffset()));
     }
 
     /** The readable logs whose last record may be committed, those of later leaders first. */
@@ -403,12 +397,10 @@ public final class LogComparison {
         ReplicaReport log = leader.log();
         boolean reusesOffsets =
                 answers.stream()
-                        .anyMatch(
-                                other ->
-                                        highWatermark(other) > log.endOffset()
-                                                || (wasEligible(other)
-                                                        && other.log().deletedTo()
-                                                                > log.endOffset()));
+                        .anyMatch(other ->
+                                highWatermark(other) > log.endOffset()
+                                        || (wasEligible(other)
+                                                && other.log().deletedTo() > log.endOffset()));
         // This is also true if no current log is left.
         boolean skipsOffsets =
                 answers.stream()

@@ -253,11 +253,10 @@ public record MirrorDecisions(TopicDecisions topics) {
 
     private static TopicImage topic(UUID id, MetadataImage image) {
         return image.topic(id)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.TOPIC_NOT_FOUND,
-                                        "The topic with the id " + id + " was deleted."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.TOPIC_NOT_FOUND,
+                                "The topic with the id " + id + " was deleted."));
     }
 
     private static void require(boolean holds, String otherwise) {

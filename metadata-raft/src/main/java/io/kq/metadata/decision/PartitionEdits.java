@@ -56,12 +56,11 @@ final class PartitionEdits {
         edited.keySet().stream()
                 .map(Key::topicId)
                 .distinct()
-                .forEach(
-                        id ->
-                                all.addAll(
-                                        elrClearingRecords(
-                                                image.topic(id).orElseThrow(),
-                                                after.topic(id).orElseThrow())));
+                .forEach(id ->
+                        all.addAll(
+                                elrClearingRecords(
+                                        image.topic(id).orElseThrow(),
+                                        after.topic(id).orElseThrow())));
         return all;
     }
 

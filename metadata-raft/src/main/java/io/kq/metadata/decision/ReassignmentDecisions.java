@@ -94,10 +94,8 @@ public final class ReassignmentDecisions {
             }
         }
         List<MetadataRecord> records = new ArrayList<>(decision.records());
-        explicit.forEach(
-                (topicId, partitions) ->
-                        BalanceDecisions.pins(topicId, partitions.build(), image)
-                                .ifPresent(records::add));
+        explicit.forEach((topicId, partitions) ->
+                BalanceDecisions.pins(topicId, partitions.build(), image).ifPresent(records::add));
         return Decision.of(records, decision.reply());
     }
 

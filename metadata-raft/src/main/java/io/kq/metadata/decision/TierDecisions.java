@@ -163,10 +163,8 @@ public final class TierDecisions {
             DrainDecisions.require(brokerId, image);
             Map<String, String> stored = image.brokerConfigs().of(brokerId);
             return commit.retention().toRecords(brokerId).stream()
-                    .filter(
-                            change ->
-                                    !change.value()
-                                            .equals(Optional.ofNullable(stored.get(change.key()))))
+                    .filter(change ->
+                            !change.value().equals(Optional.ofNullable(stored.get(change.key()))))
                     .map(MetadataRecord.class::cast)
                     .toList();
         }
@@ -178,11 +176,10 @@ public final class TierDecisions {
         private void requireLeader(TopicIdPartition id, int leaderEpoch) {
             PartitionImage partition =
                     image.partition(id)
-                            .orElseThrow(
-                                    () ->
-                                            new RejectedException(
-                                                    ErrorCode.PARTITION_NOT_FOUND,
-                                                    "the partition " + id + " does not exist"));
+                            .orElseThrow(() ->
+                                    new RejectedException(
+                                            ErrorCode.PARTITION_NOT_FOUND,
+                                            "the partition " + id + " does not exist"));
             if (partition.leader() != brokerId || partition.leaderEpoch() != leaderEpoch) {
                 throw new RejectedException(
                         ErrorCode.FENCED_LEADER_EPOCH,

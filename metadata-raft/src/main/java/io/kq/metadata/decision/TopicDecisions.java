@@ -225,10 +225,9 @@ public final class TopicDecisions {
 
     private static void checkName(String name) {
         TopicName.problem(name)
-                .ifPresent(
-                        problem -> {
-                            throw new RejectedException(ErrorCode.INVALID_TOPIC_NAME, problem);
-                        });
+                .ifPresent(problem -> {
+                    throw new RejectedException(ErrorCode.INVALID_TOPIC_NAME, problem);
+                });
     }
 
     private static void checkCollision(String name, MetadataImage image) {

@@ -164,10 +164,8 @@ public record ConsumerGroup(
     /** Whose a partition is; nobody else may be given it. */
     public Optional<GroupMember> owner(TopicIdPartition partition) {
         return members.values().stream()
-                .filter(
-                        m ->
-                                m.assigned().containsKey(partition)
-                                        || m.revoking().containsKey(partition))
+                .filter(m ->
+                        m.assigned().containsKey(partition) || m.revoking().containsKey(partition))
                 .findFirst();
     }
 }

@@ -304,12 +304,11 @@ public final class GroupChange {
     /** A member must not keep a topic that it has unsubscribed from, or that is deleted. */
     private static TargetAssignment stillSubscribed(SortedMap<String, MemberSpec> specs) {
         Map<String, Set<TopicIdPartition>> kept = new HashMap<>();
-        specs.forEach(
-                (memberId, spec) -> {
-                    Set<TopicIdPartition> partitions = new TreeSet<>(spec.target());
-                    partitions.removeIf(partition -> !spec.topics().contains(partition.topicId()));
-                    kept.put(memberId, partitions);
-                });
+        specs.forEach((memberId, spec) -> {
+            Set<TopicIdPartition> partitions = new TreeSet<>(spec.target());
+            partitions.removeIf(partition -> !spec.topics().contains(partition.topicId()));
+            kept.put(memberId, partitions);
+        });
         return new TargetAssignment(kept);
     }
 

@@ -39,9 +39,8 @@ final class HandOver {
         Map<TopicIdPartition, Integer> kept = new HashMap<>();
         Map<TopicIdPartition, Integer> back = new HashMap<>(member.revoking());
         member.assigned()
-                .forEach(
-                        (partition, since) ->
-                                (share.contains(partition) ? kept : back).put(partition, since));
+                .forEach((partition, since) ->
+                        (share.contains(partition) ? kept : back).put(partition, since));
         return member.with(member.epoch(), kept, back);
     }
 

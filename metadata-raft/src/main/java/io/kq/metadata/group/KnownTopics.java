@@ -3,8 +3,8 @@ package io.kq.metadata.group;
 import io.kq.metadata.group.MemberInfo.Subscription;
 import io.kq.protocol.SortedCopy;
 import io.kq.protocol.TopicIdPartition;
-import java.util.Collections;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -146,9 +146,8 @@ public record KnownTopics(
     /** Whether {@code changed} has a topic that this group waits for, or more partitions of one. */
     public boolean isBehind(TopicIndex changed) {
         return changed.subscribed(awaited()).entrySet().stream()
-                .anyMatch(
-                        topic ->
-                                partitionCounts.getOrDefault(topic.getKey(), 0) < topic.getValue());
+                .anyMatch(topic ->
+                        partitionCounts.getOrDefault(topic.getKey(), 0) < topic.getValue());
     }
 
     /**
@@ -164,13 +163,12 @@ public record KnownTopics(
                 pattern -> subscriptions.add(new Subscription(Set.of(), pattern)));
         Set<UUID> awaited = topics.subscribed(subscriptions).keySet();
         Set<TopicIdPartition> made = new HashSet<>();
-        next.partitionCounts.forEach(
-                (topic, count) -> {
-                    int known = awaited.contains(topic) ? 0 : count;
-                    for (int i = partitionCounts.getOrDefault(topic, known); i < count; i++) {
-                        made.add(new TopicIdPartition(topic, i));
-                    }
-                });
+        next.partitionCounts.forEach((topic, count) -> {
+            int known = awaited.contains(topic) ? 0 : count;
+            for (int i = partitionCounts.getOrDefault(topic, known); i < count; i++) {
+                made.add(new TopicIdPartition(topic, i));
+            }
+        });
         return Collections.unmodifiableSet(made);
     }
 }

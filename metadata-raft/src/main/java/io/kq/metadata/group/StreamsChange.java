@@ -93,12 +93,9 @@ final class StreamsChange {
         }
         List<TaskAssignor.Member> candidates =
                 members.values().stream()
-                        .map(
-                                one ->
-                                        new TaskAssignor.Member(
-                                                one.id(),
-                                                processOf(one.id()),
-                                                one.tasks().target()))
+                        .map(one ->
+                                new TaskAssignor.Member(
+                                        one.id(), processOf(one.id()), one.tasks().target()))
                         .toList();
         Map<String, Tasks> target =
                 TaskAssignor.assign(candidates, tasks, stateful, standbyReplicas(members.values()));
@@ -127,12 +124,11 @@ final class StreamsChange {
 
         SortedMap<String, GroupMember> moved = new TreeMap<>();
         Map<String, Set<TopicIdPartition>> target = new HashMap<>();
-        members.forEach(
-                (id, member) -> {
-                    MemberTasks tasks = requireNonNull(next.get(id));
-                    moved.put(id, withTasks(member, tasks, epoch));
-                    target.put(id, partitions(tasks.target()));
-                });
+        members.forEach((id, member) -> {
+            MemberTasks tasks = requireNonNull(next.get(id));
+            moved.put(id, withTasks(member, tasks, epoch));
+            target.put(id, partitions(tasks.target()));
+        });
         return new ConsumerGroup(
                 before.id(),
                 epoch,

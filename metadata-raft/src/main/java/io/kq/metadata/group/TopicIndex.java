@@ -119,11 +119,10 @@ public record TopicIndex(
         matched.stream()
                 .mapToObj(names.inOrder()::get)
                 // A group that asks for everything does not mean the internal topics.
-                .filter(
-                        name ->
-                                !name.equals(RegistryRecord.TOPIC)
-                                        && !name.equals(OffsetsTopic.NAME)
-                                        && !name.equals(ShareStateTopic.NAME))
+                .filter(name ->
+                        !name.equals(RegistryRecord.TOPIC)
+                                && !name.equals(OffsetsTopic.NAME)
+                                && !name.equals(ShareStateTopic.NAME))
                 .filter(visible)
                 .forEach(name -> addIfExists(name, counts));
         return counts;

@@ -233,12 +233,11 @@ final class PollingMember implements MemberStream {
         var _ =
                 coordinator
                         .submit(operation)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        retryReleaseOnNextHeartbeat();
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                retryReleaseOnNextHeartbeat();
+                            }
+                        });
     }
 
     private void retryReleaseOnNextHeartbeat() {

@@ -72,16 +72,14 @@ public final class PollingMembers {
         GroupOperation<Boolean> leave =
                 coordinator.decisions().leave(heartbeat.groupId(), Set.of(memberId), "left");
         return isMember.thenCompose(member -> coordinator.submit(leave))
-                .thenApply(
-                        left -> {
-                            // The coordinator fences it after this reply, which the member's next
-                            // request could overtake.
-                            if (leaving != null) {
-                                remove(leaving);
-                            }
-                            return new HeartbeatReply(
-                                    memberId, MemberHeartbeat.LEAVE, 0, Optional.empty());
-                        });
+                .thenApply(left -> {
+                    // The coordinator fences it after this reply, which the member's next
+                    // request could overtake.
+                    if (leaving != null) {
+                        remove(leaving);
+                    }
+                    return new HeartbeatReply(memberId, MemberHeartbeat.LEAVE, 0, Optional.empty());
+                });
     }
 
     private synchronized CompletableFuture<PollingMember> join(

@@ -65,14 +65,11 @@ public final class QueryEndpoints {
         }
         Map<String, Set<String>> inputs = topology.inputsBySubtopology();
         return byEndpoint.entrySet().stream()
-                .map(
-                        one ->
-                                new Partitions(
-                                        one.getKey(),
-                                        partitions(
-                                                one.getValue().active(), inputs, partitionCounts),
-                                        partitions(
-                                                one.getValue().standby(), inputs, partitionCounts)))
+                .map(one ->
+                        new Partitions(
+                                one.getKey(),
+                                partitions(one.getValue().active(), inputs, partitionCounts),
+                                partitions(one.getValue().standby(), inputs, partitionCounts)))
                 .toList();
     }
 

@@ -54,11 +54,10 @@ final class TaskClaims {
 
     private static void encode(String kind, Set<Task> tasks, Set<TopicIdPartition> claims) {
         Tasks.bySubtopology(tasks)
-                .forEach(
-                        (subtopology, partitions) -> {
-                            UUID id = id(kind, subtopology);
-                            partitions.forEach(one -> claims.add(new TopicIdPartition(id, one)));
-                        });
+                .forEach((subtopology, partitions) -> {
+                    UUID id = id(kind, subtopology);
+                    partitions.forEach(one -> claims.add(new TopicIdPartition(id, one)));
+                });
     }
 
     static Tasks decode(Set<TopicIdPartition> claims, Topology topology) {

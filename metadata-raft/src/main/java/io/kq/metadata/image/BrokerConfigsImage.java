@@ -76,14 +76,12 @@ public record BrokerConfigsImage(PSortedMap<Integer, PSortedMap<String, String>>
     /** Returns the snapshot records for these configs. */
     Stream<BrokerConfigChanged> toRecords() {
         return byBroker.entrySet().stream()
-                .flatMap(
-                        broker ->
-                                broker.getValue().entrySet().stream()
-                                        .map(
-                                                config ->
-                                                        new BrokerConfigChanged(
-                                                                broker.getKey(),
-                                                                config.getKey(),
-                                                                Optional.of(config.getValue()))));
+                .flatMap(broker ->
+                        broker.getValue().entrySet().stream()
+                                .map(config ->
+                                        new BrokerConfigChanged(
+                                                broker.getKey(),
+                                                config.getKey(),
+                                                Optional.of(config.getValue()))));
     }
 }

@@ -101,11 +101,10 @@ final class BrokersTransition {
 
     Set<Integer> changed() {
         Set<Integer> changed = new TreeSet<>(touched);
-        changed.removeIf(
-                id -> {
-                    BrokerImage broker = brokers.get(id);
-                    return broker == null || broker.equals(before.get(id));
-                });
+        changed.removeIf(id -> {
+            BrokerImage broker = brokers.get(id);
+            return broker == null || broker.equals(before.get(id));
+        });
         return changed;
     }
 

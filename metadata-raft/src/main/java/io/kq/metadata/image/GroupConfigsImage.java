@@ -42,9 +42,8 @@ public record GroupConfigsImage(PSortedMap<String, PSortedMap<String, String>> b
 
     private Stream<GroupConfigChanged> toRecords(String groupId) {
         return of(groupId).entrySet().stream()
-                .map(
-                        config ->
-                                new GroupConfigChanged(
-                                        groupId, config.getKey(), Optional.of(config.getValue())));
+                .map(config ->
+                        new GroupConfigChanged(
+                                groupId, config.getKey(), Optional.of(config.getValue())));
     }
 }

@@ -40,12 +40,11 @@ public final class ImageRecords {
         Stream<MetadataRecord> acls = image.acls().bindings().stream().map(AclCreated::new);
         Stream<MetadataRecord> requests =
                 image.requests().entrySet().stream()
-                        .map(
-                                e ->
-                                        new RequestAnswered(
-                                                e.getKey(),
-                                                e.getValue().result(),
-                                                e.getValue().atMillis()));
+                        .map(e ->
+                                new RequestAnswered(
+                                        e.getKey(),
+                                        e.getValue().result(),
+                                        e.getValue().atMillis()));
         return concatenate(
                 List.of(
                         head,
@@ -129,11 +128,8 @@ public final class ImageRecords {
         }
         image.coordination()
                 .coordinators()
-                .forEach(
-                        (shard, leader) ->
-                                head.add(
-                                        new CoordinatorChanged(
-                                                shard, leader.nodeId(), leader.term())));
+                .forEach((shard, leader) ->
+                        head.add(new CoordinatorChanged(shard, leader.nodeId(), leader.term())));
         return head.build();
     }
 

@@ -32,10 +32,8 @@ public record KeptTopics(
      */
     public List<KeptTopic> matching(String name, Optional<UUID> id) {
         return topics.values().stream()
-                .filter(
-                        topic ->
-                                topic.name().equals(name)
-                                        && id.orElse(topic.id()).equals(topic.id()))
+                .filter(topic ->
+                        topic.name().equals(name) && id.orElse(topic.id()).equals(topic.id()))
                 .toList();
     }
 

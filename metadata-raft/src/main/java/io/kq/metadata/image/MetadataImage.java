@@ -127,11 +127,10 @@ public record MetadataImage(
      */
     public Stream<PartitionRef> displacedPartitions() {
         return summary.displaced().entrySet().stream()
-                .flatMap(
-                        entry -> {
-                            TopicImage topic = topic(entry.getKey()).orElseThrow();
-                            return entry.getValue().stream().map(i -> new PartitionRef(topic, i));
-                        });
+                .flatMap(entry -> {
+                    TopicImage topic = topic(entry.getKey()).orElseThrow();
+                    return entry.getValue().stream().map(i -> new PartitionRef(topic, i));
+                });
     }
 
     /**
@@ -184,11 +183,8 @@ public record MetadataImage(
     /** The topics that a mirror copies or has copied, by name. This scans all topics. */
     public List<TopicImage> topicsOf(String mirror) {
         return topics.values().stream()
-                .filter(
-                        topic ->
-                                topic.mirror()
-                                        .filter(copy -> copy.mirror().equals(mirror))
-                                        .isPresent())
+                .filter(topic ->
+                        topic.mirror().filter(copy -> copy.mirror().equals(mirror)).isPresent())
                 .toList();
     }
 

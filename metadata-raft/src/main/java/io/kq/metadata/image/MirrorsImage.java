@@ -35,12 +35,11 @@ public record MirrorsImage(
     /** Returns the mirror, or throws RESOURCE_NOT_FOUND. */
     public MirrorLink require(String name) {
         return link(name)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                                ErrorCode.RESOURCE_NOT_FOUND,
-                                                "Mirror '" + name + "' does not exist.")
-                                        .with("mirror", name));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                        ErrorCode.RESOURCE_NOT_FOUND,
+                                        "Mirror '" + name + "' does not exist.")
+                                .with("mirror", name));
     }
 
     public Optional<String> note(String mirror, MirrorNote.Kind kind, String key) {

@@ -50,12 +50,9 @@ public final class PinnedPartitions {
 
     Stream<MetadataRecord> toRecords() {
         return byTopic.entrySet().stream()
-                .map(
-                        topic ->
-                                new PartitionsPinned(
-                                        topic.getKey(),
-                                        topic.getValue().stream().boxed().toList(),
-                                        true));
+                .map(topic ->
+                        new PartitionsPinned(
+                                topic.getKey(), topic.getValue().stream().boxed().toList(), true));
     }
 
     @Override

@@ -40,15 +40,11 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
     /** Returns all quotas, ordered by entity and then by name. */
     public Stream<Quota> quotas() {
         return byEntity.entrySet().stream()
-                .flatMap(
-                        entity ->
-                                entity.getValue().entrySet().stream()
-                                        .map(
-                                                rate ->
-                                                        new Quota(
-                                                                entity.getKey(),
-                                                                rate.getKey(),
-                                                                rate.getValue())));
+                .flatMap(entity ->
+                        entity.getValue().entrySet().stream()
+                                .map(rate ->
+                                        new Quota(
+                                                entity.getKey(), rate.getKey(), rate.getValue())));
     }
 
     /**
@@ -105,9 +101,7 @@ public record QuotasImage(PSortedMap<QuotaEntity, PSortedMap<String, Double>> by
 
     /** Returns the snapshot records for these quotas. */
     Stream<QuotaChanged> toRecords() {
-        return quotas().map(
-                        quota ->
-                                new QuotaChanged(
-                                        quota.entity(), quota.name(), Optional.of(quota.value())));
+        return quotas().map(quota ->
+                new QuotaChanged(quota.entity(), quota.name(), Optional.of(quota.value())));
     }
 }

@@ -57,12 +57,11 @@ public record StaticRetention(long millis, long bytes) {
         image.replicaHosts().forEach(broker -> all.put(broker.id(), BUILT_IN));
         image.brokerConfigs()
                 .byBroker()
-                .forEach(
-                        (id, configs) -> {
-                            if (configs.keySet().stream().anyMatch(StaticRetention::isRecord)) {
-                                all.put(id, recordedIn(configs));
-                            }
-                        });
+                .forEach((id, configs) -> {
+                    if (configs.keySet().stream().anyMatch(StaticRetention::isRecord)) {
+                        all.put(id, recordedIn(configs));
+                    }
+                });
         return all;
     }
 
@@ -111,12 +110,9 @@ public record StaticRetention(long millis, long bytes) {
     public List<BrokerConfigChanged> toRecords(int brokerId) {
         Map<String, String> own = settingsUnlike(BUILT_IN);
         return settings().keySet().stream()
-                .map(
-                        name ->
-                                new BrokerConfigChanged(
-                                        brokerId,
-                                        PREFIX + name,
-                                        Optional.ofNullable(own.get(name))))
+                .map(name ->
+                        new BrokerConfigChanged(
+                                brokerId, PREFIX + name, Optional.ofNullable(own.get(name))))
                 .toList();
     }
 }

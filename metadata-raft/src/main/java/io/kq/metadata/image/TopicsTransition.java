@@ -174,14 +174,13 @@ final class TopicsTransition {
      * Writes the changed partition lists back to their topics. No record may be applied afterwards.
      */
     void finish() {
-        editedPartitions.forEach(
-                (name, partitions) -> {
-                    TopicImage topic = topics.get(name);
-                    if (topic != null) {
-                        checkLeaderEpochs(topic, partitions);
-                        topics = topics.plus(name, topic.withPartitions(partitions));
-                    }
-                });
+        editedPartitions.forEach((name, partitions) -> {
+            TopicImage topic = topics.get(name);
+            if (topic != null) {
+                checkLeaderEpochs(topic, partitions);
+                topics = topics.plus(name, topic.withPartitions(partitions));
+            }
+        });
         Invariant.checkEqual(topics.size(), names.size(), "topic names == topic ids", touched);
     }
 
@@ -210,11 +209,10 @@ final class TopicsTransition {
     /** The names of the topics that exist now and are new or differ from the previous image. */
     Set<String> changed() {
         Set<String> changed = new TreeSet<>(touched);
-        changed.removeIf(
-                name -> {
-                    TopicImage topic = topics.get(name);
-                    return topic == null || topic.equals(before.topics().get(name));
-                });
+        changed.removeIf(name -> {
+            TopicImage topic = topics.get(name);
+            return topic == null || topic.equals(before.topics().get(name));
+        });
         return changed;
     }
 

@@ -76,12 +76,9 @@ public record UsersImage(
 
     private Stream<ScramCredentialChanged> credentials() {
         return byName.entrySet().stream()
-                .flatMap(
-                        user ->
-                                user.getValue().values().stream()
-                                        .map(
-                                                credential ->
-                                                        ScramCredentialChanged.of(
-                                                                user.getKey(), credential)));
+                .flatMap(user ->
+                        user.getValue().values().stream()
+                                .map(credential ->
+                                        ScramCredentialChanged.of(user.getKey(), credential)));
     }
 }

@@ -23,10 +23,8 @@ public final class BrokerLoads {
         BrokerLoads loads = new BrokerLoads();
         image.summary()
                 .loads()
-                .forEach(
-                        (id, load) ->
-                                loads.counts.put(
-                                        id, new int[] {load.replicas(), load.preferredLeaders()}));
+                .forEach((id, load) ->
+                        loads.counts.put(id, new int[] {load.replicas(), load.preferredLeaders()}));
         return loads;
     }
 
@@ -66,12 +64,11 @@ public final class BrokerLoads {
     /** A new count of these loads together with {@code other}. */
     public BrokerLoads plus(BrokerLoads other) {
         BrokerLoads sum = copy();
-        other.counts.forEach(
-                (id, more) -> {
-                    int[] count = sum.counts.computeIfAbsent(id, absent -> new int[2]);
-                    count[REPLICAS] += more[REPLICAS];
-                    count[LEADERS] += more[LEADERS];
-                });
+        other.counts.forEach((id, more) -> {
+            int[] count = sum.counts.computeIfAbsent(id, absent -> new int[2]);
+            count[REPLICAS] += more[REPLICAS];
+            count[LEADERS] += more[LEADERS];
+        });
         return sum;
     }
 

@@ -77,46 +77,42 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
      * it.
      */
     public void onController(int nodeId, long term) {
-        loop.submit(
-                () -> {
-                    if (nodeId != controllerId || term != controllerTerm) {
-                        controllerId = nodeId;
-                        controllerTerm = term;
-                        heartbeatAll();
-                    }
-                });
+        loop.submit(() -> {
+            if (nodeId != controllerId || term != controllerTerm) {
+                controllerId = nodeId;
+                controllerTerm = term;
+                heartbeatAll();
+            }
+        });
     }
 
     @Override
     public FeedSubscription follow(long lastIndex, long lastTerm, FeedListener listener) {
         Follower follower = new Follower(listener, lastIndex);
-        loop.submit(
-                () -> {
-                    followers.add(follower);
-                    follower.heartbeat();
-                    follower.pump();
-                });
+        loop.submit(() -> {
+            followers.add(follower);
+            follower.heartbeat();
+            follower.pump();
+        });
         return follower;
     }
 
     /** Ends the feeds of all followers. The event loop is left for its owner to close. */
     @Override
     public void close() {
-        loop.submit(
-                () -> {
-                    List<Follower> ended = List.copyOf(followers);
-                    followers.clear();
-                    ended.forEach(follower -> follower.listener.onEnd());
-                });
+        loop.submit(() -> {
+            List<Follower> ended = List.copyOf(followers);
+            followers.clear();
+            ended.forEach(follower -> follower.listener.onEnd());
+        });
     }
 
     private void wake() {
         if (wakeUpPending.compareAndSet(false, true)) {
-            loop.submit(
-                    () -> {
-                        wakeUpPending.set(false);
-                        List.copyOf(followers).forEach(Follower::pump);
-                    });
+            loop.submit(() -> {
+                wakeUpPending.set(false);
+                List.copyOf(followers).forEach(Follower::pump);
+            });
         }
     }
 
@@ -181,11 +177,10 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
 
         @Override
         public void close() {
-            loop.submit(
-                    () -> {
-                        followers.remove(this);
-                        releaseUnusedImage();
-                    });
+            loop.submit(() -> {
+                followers.remove(this);
+                releaseUnusedImage();
+            });
         }
 
         private void heartbeat() {
@@ -203,11 +198,10 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         private void pump() {
             if (!yielded && followers.contains(this) && listener.isReady() && sendNext()) {
                 yielded = true;
-                loop.submit(
-                        () -> {
-                            yielded = false;
-                            pump();
-                        });
+                loop.submit(() -> {
+                    yielded = false;
+                    pump();
+                });
             }
         }
 

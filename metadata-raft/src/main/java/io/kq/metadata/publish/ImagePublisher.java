@@ -74,15 +74,14 @@ public final class ImagePublisher {
 
     /** Publishes the active controller, if it has changed. Any thread may call it. */
     public void publishController(int nodeId, long term) {
-        loop.submit(
-                () -> {
-                    if (nodeId != controllerId || term != controllerTerm) {
-                        controllerId = nodeId;
-                        controllerTerm = term;
-                        List.copyOf(controllerListeners)
-                                .forEach(listener -> listener.onController(nodeId, term));
-                    }
-                });
+        loop.submit(() -> {
+            if (nodeId != controllerId || term != controllerTerm) {
+                controllerId = nodeId;
+                controllerTerm = term;
+                List.copyOf(controllerListeners)
+                        .forEach(listener -> listener.onController(nodeId, term));
+            }
+        });
     }
 
     /**
@@ -91,11 +90,10 @@ public final class ImagePublisher {
      * afterwards.
      */
     public AutoCloseable subscribe(Consumer<MetadataDelta> subscriber) {
-        loop.submit(
-                () -> {
-                    subscribers.add(subscriber);
-                    subscriber.accept(MetadataDelta.between(MetadataImage.EMPTY, delivered));
-                });
+        loop.submit(() -> {
+            subscribers.add(subscriber);
+            subscriber.accept(MetadataDelta.between(MetadataImage.EMPTY, delivered));
+        });
         return () -> loop.submit(() -> subscribers.remove(subscriber));
     }
 
@@ -104,11 +102,10 @@ public final class ImagePublisher {
      * handle unsubscribes.
      */
     public AutoCloseable subscribeController(ControllerListener listener) {
-        loop.submit(
-                () -> {
-                    controllerListeners.add(listener);
-                    listener.onController(controllerId, controllerTerm);
-                });
+        loop.submit(() -> {
+            controllerListeners.add(listener);
+            listener.onController(controllerId, controllerTerm);
+        });
         return () -> loop.submit(() -> controllerListeners.remove(listener));
     }
 

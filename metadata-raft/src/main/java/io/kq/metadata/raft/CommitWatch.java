@@ -55,10 +55,8 @@ final class CommitWatch {
      */
     Optional<Duration> stalledFor(DivisionInfo info) {
         return Optional.ofNullable(stall)
-                .filter(
-                        seen ->
-                                info.isLeader()
-                                        && seen.appliedIndex() == info.getLastAppliedIndex())
+                .filter(seen ->
+                        info.isLeader() && seen.appliedIndex() == info.getLastAppliedIndex())
                 .map(seen -> Duration.ofNanos(clock.nanoTime() - seen.sinceNanos()));
     }
 

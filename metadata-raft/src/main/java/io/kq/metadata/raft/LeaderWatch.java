@@ -213,8 +213,7 @@ final class LeaderWatch implements AutoCloseable {
 
     private void after(Duration delay, Runnable task) {
         try {
-            var _ =
-                    thread.schedule(() -> attempt(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = thread.schedule(() -> attempt(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             LOG.debug("Stopped watching the Raft leaders, the server is closed");
         }

@@ -58,17 +58,16 @@ final class LogSync implements StateMachine.DataApi, Closeable {
             // directory is still synced, because the entries may be acknowledged.
             return attempt(() -> DurableFile.syncDirectory(group.log()));
         }
-        return attempt(
-                () -> {
-                    DurableSegment segment = durableSegment;
-                    if (segment == null || !isStillOpen(segment)) {
-                        adoptOpenSegment();
-                    } else if (!truncating) {
-                        // Not synced: a stale sync point is still a lower bound.
-                        write(new SyncPoint(segment.segment().firstIndex(), flushedIndex));
-                    }
-                    flushedIndex = logIndex;
-                });
+        return attempt(() -> {
+            DurableSegment segment = durableSegment;
+            if (segment == null || !isStillOpen(segment)) {
+                adoptOpenSegment();
+            } else if (!truncating) {
+                // Not synced: a stale sync point is still a lower bound.
+                write(new SyncPoint(segment.segment().firstIndex(), flushedIndex));
+            }
+            flushedIndex = logIndex;
+        });
     }
 
     /**
@@ -78,12 +77,11 @@ final class LogSync implements StateMachine.DataApi, Closeable {
     @Override
     public synchronized CompletableFuture<Void> truncate(long logIndex) {
         truncating = true;
-        return attempt(
-                () -> {
-                    if (!closed) {
-                        writeDurably(SyncPoint.NONE);
-                    }
-                });
+        return attempt(() -> {
+            if (!closed) {
+                writeDurably(SyncPoint.NONE);
+            }
+        });
     }
 
     private static boolean isStillOpen(DurableSegment durableSegment) throws IOException {

@@ -381,10 +381,8 @@ public final class RatisGroup {
         try {
             return server.setConfigurationAsync(request)
                     .thenCompose(RatisGroup::completionOf)
-                    .exceptionallyCompose(
-                            failure ->
-                                    CompletableFuture.failedFuture(
-                                            classifyFailure(rootCause(failure))));
+                    .exceptionallyCompose(failure ->
+                            CompletableFuture.failedFuture(classifyFailure(rootCause(failure))));
         } catch (IOException e) {
             return CompletableFuture.failedFuture(classifyFailure(e));
         }
@@ -467,12 +465,11 @@ public final class RatisGroup {
                         successor,
                         TRANSFER_MAX.toMillis());
         return server.transferLeadershipAsync(request)
-                .thenAccept(
-                        reply ->
-                                LOG.info(
-                                        "Transferred leadership to={} success={}",
-                                        successor,
-                                        reply.isSuccess()));
+                .thenAccept(reply ->
+                        LOG.info(
+                                "Transferred leadership to={} success={}",
+                                successor,
+                                reply.isSuccess()));
     }
 
     private DivisionInfo info() throws IOException {

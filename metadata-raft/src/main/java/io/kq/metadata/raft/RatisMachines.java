@@ -50,8 +50,7 @@ final class RatisMachines {
 
     /** The applied state of a shard on this node, which is empty until its group is open. */
     ShardState shard(int shard) {
-        RatisStateMachine _ =
-                machines.computeIfAbsent(shardId(shard), id -> createMachine(shard));
+        RatisStateMachine _ = machines.computeIfAbsent(shardId(shard), id -> createMachine(shard));
         ShardState state = shards.get(shard);
         if (state == null) {
             throw new IllegalStateException("no state of shard " + shard);

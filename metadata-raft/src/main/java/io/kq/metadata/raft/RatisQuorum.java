@@ -143,10 +143,8 @@ public final class RatisQuorum implements AutoCloseable {
         for (RatisShard shard : shards.values()) {
             shard.group()
                     .silences()
-                    .forEach(
-                            (peer, silence) ->
-                                    silences.merge(
-                                            peer, silence, (a, b) -> a.compareTo(b) < 0 ? a : b));
+                    .forEach((peer, silence) ->
+                            silences.merge(peer, silence, (a, b) -> a.compareTo(b) < 0 ? a : b));
         }
         silences.values().removeIf(silence -> silence.compareTo(SILENCE_MAX) < 0);
         silences.forEach((peer, silence) -> peers.redial(peer, "it was silent for " + silence));
@@ -170,12 +168,9 @@ public final class RatisQuorum implements AutoCloseable {
         schedulePeriodic(
                 electionExecutor, config.electionTimeoutMin(), () -> timeouts.adapt(server));
         schedulePeriodic(connectionExecutor, SILENCE_MAX, this::reconnectSilentVoters);
-        tls.ifPresent(
-                port ->
-                        schedulePeriodic(
-                                connectionExecutor,
-                                CERTIFICATE_CHECK,
-                                () -> checkCertificates(port)));
+        tls.ifPresent(port ->
+                schedulePeriodic(
+                        connectionExecutor, CERTIFICATE_CHECK, () -> checkCertificates(port)));
     }
 
     private static void schedulePeriodic(
@@ -352,11 +347,10 @@ public final class RatisQuorum implements AutoCloseable {
     public Optional<WorkAge> oldestCommit() {
         List<WorkAge> ages = new ArrayList<>();
         metadata.stalledFor().ifPresent(age -> ages.add(new WorkAge("metadata", age)));
-        shards.forEach(
-                (number, shard) ->
-                        shard.group()
-                                .stalledFor()
-                                .ifPresent(age -> ages.add(new WorkAge("shard " + number, age))));
+        shards.forEach((number, shard) ->
+                shard.group()
+                        .stalledFor()
+                        .ifPresent(age -> ages.add(new WorkAge("shard " + number, age))));
         return ages.stream().reduce(WorkAge::older);
     }
 

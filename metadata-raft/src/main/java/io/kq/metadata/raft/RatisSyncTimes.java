@@ -28,11 +28,8 @@ final class RatisSyncTimes {
                     && isOf(log, registry.getMetricRegistryInfo())) {
                 return seconds(
                         metrics.getDropWizardMetricRegistry()
-                                .getTimers(
-                                        (name, metric) ->
-                                                name.endsWith(
-                                                        SegmentedRaftLogMetrics
-                                                                .RAFT_LOG_FLUSH_TIME))
+                                .getTimers((name, metric) ->
+                                        name.endsWith(SegmentedRaftLogMetrics.RAFT_LOG_FLUSH_TIME))
                                 .values());
             }
         }

@@ -87,23 +87,22 @@ final class SnapshotWriter implements AutoCloseable {
     /** Starts a background write. None may be in progress. Called on Ratis' updater thread. */
     void writeLater(RaftState.Snapshot snapshot, TermIndex applied) {
         writing = true;
-        executor.execute(
-                () -> {
-                    try {
-                        writeNow(snapshot, applied);
-                    } catch (IOException e) {
-                        LOG.warn(
-                                "Could not write a snapshot; the log is kept until the next one"
-                                        + " of={} cause={}",
-                                name,
-                                e.toString());
-                    } catch (RuntimeException | Error bug) {
-                        Bugs.report("Failed to write a snapshot of=" + name, bug);
-                        faults.onFault(name + " snapshot", bug);
-                    } finally {
-                        writing = false;
-                    }
-                });
+        executor.execute(() -> {
+            try {
+                writeNow(snapshot, applied);
+            } catch (IOException e) {
+                LOG.warn(
+                        "Could not write a snapshot; the log is kept until the next one"
+                                + " of={} cause={}",
+                        name,
+                        e.toString());
+            } catch (RuntimeException | Error bug) {
+                Bugs.report("Failed to write a snapshot of=" + name, bug);
+                faults.onFault(name + " snapshot", bug);
+            } finally {
+                writing = false;
+            }
+        });
     }
 
     /** Writes on the caller's thread. */

@@ -285,13 +285,12 @@ public final class RecordSize {
         public Integer onScramCredentialChanged(ScramCredentialChanged record) {
             int credential =
                     record.credential()
-                            .map(
-                                    one ->
-                                            4 * FRAME
-                                                    + NUMBER
-                                                    + one.salt().length
-                                                    + one.storedKey().length
-                                                    + one.serverKey().length)
+                            .map(one ->
+                                    4 * FRAME
+                                            + NUMBER
+                                            + one.salt().length
+                                            + one.storedKey().length
+                                            + one.serverKey().length)
                             .orElse(0);
             return FRAME + text(record.user()) + SMALL_NUMBER + credential;
         }

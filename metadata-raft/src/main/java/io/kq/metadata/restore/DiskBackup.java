@@ -42,31 +42,25 @@ public final class DiskBackup {
     /** The groups of a coordination shard. */
     static List<Group> groups(ShardImage image) {
         return image.groups().values().stream()
-                .map(
-                        known ->
-                                known.ifShare()
-                                        .map(ShareGroupBackup::of)
-                                        .orElseGet(
-                                                () ->
-                                                        new Group(
-                                                                known.group().id(),
-                                                                offsets(known))))
+                .map(known ->
+                        known.ifShare()
+                                .map(ShareGroupBackup::of)
+                                .orElseGet(() -> new Group(known.group().id(), offsets(known))))
                 .toList();
     }
 
     private static Map<TopicIdPartition, Offset> offsets(GroupImage group) {
         Map<TopicIdPartition, Offset> offsets = new HashMap<>();
         group.offsets()
-                .forEach(
-                        (partition, at) ->
-                                offsets.put(
-                                        partition,
-                                        new Offset(
-                                                at.offset(),
-                                                at.leaderEpoch(),
-                                                at.metadata(),
-                                                at.atMillis(),
-                                                at.author().text())));
+                .forEach((partition, at) ->
+                        offsets.put(
+                                partition,
+                                new Offset(
+                                        at.offset(),
+                                        at.leaderEpoch(),
+                                        at.metadata(),
+                                        at.atMillis(),
+                                        at.author().text())));
         return offsets;
     }
 }

@@ -166,11 +166,9 @@ public final class MetadataBackup {
                 return false; // The restored cluster's controller writes its own.
             }
             record.value()
-                    .ifPresent(
-                            value ->
-                                    settings.add(
-                                            new BrokerSetting(
-                                                    record.brokerId(), record.key(), value)));
+                    .ifPresent(value ->
+                            settings.add(
+                                    new BrokerSetting(record.brokerId(), record.key(), value)));
             return true;
         }
 

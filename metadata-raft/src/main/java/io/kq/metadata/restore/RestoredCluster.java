@@ -51,8 +51,8 @@ import io.kq.protocol.mirror.MirroredTopic;
 import io.kq.protocol.quota.Quota;
 import io.kq.protocol.record.KeyHash;
 import io.kq.protocol.tier.TierPointer;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,14 +113,13 @@ public final class RestoredCluster {
     public static Optional<String> problem(ClusterBackup backup) {
         return backup.rules().featureLevels().entrySet().stream()
                 .filter(feature -> !FeatureLevel.isKnown(feature.getKey(), feature.getValue()))
-                .map(
-                        feature ->
-                                "its metadata has "
-                                        + feature.getKey()
-                                        + " "
-                                        + feature.getValue()
-                                        + ", but this version of kq supports up to "
-                                        + FeatureLevel.METADATA_LATEST)
+                .map(feature ->
+                        "its metadata has "
+                                + feature.getKey()
+                                + " "
+                                + feature.getValue()
+                                + ", but this version of kq supports up to "
+                                + FeatureLevel.METADATA_LATEST)
                 .findFirst();
     }
 
@@ -218,10 +217,9 @@ public final class RestoredCluster {
     private void addMirrors(List<MetadataRecord> records) {
         Set<UUID> restored = topics().stream().map(Topic::id).collect(Collectors.toSet());
         backup.rules().mirrors().stream()
-                .filter(
-                        fact ->
-                                !(fact instanceof MirroredTopic topic)
-                                        || restored.contains(topic.topicId()))
+                .filter(fact ->
+                        !(fact instanceof MirroredTopic topic)
+                                || restored.contains(topic.topicId()))
                 .forEach(fact -> records.add(new MirrorChanged(fact)));
     }
 
@@ -250,10 +248,9 @@ public final class RestoredCluster {
         Map<UUID, Map<TopicIdPartition, TierPointer>> pointers = new HashMap<>();
         backup.tiers()
                 .pointers()
-                .forEach(
-                        (id, at) ->
-                                pointers.computeIfAbsent(id.topicId(), topic -> new HashMap<>())
-                                        .put(id, at));
+                .forEach((id, at) ->
+                        pointers.computeIfAbsent(id.topicId(), topic -> new HashMap<>())
+                                .put(id, at));
         List<TierFact> facts = new ArrayList<>();
         for (Topic topic : topics()) {
             Map<TopicIdPartition, TierPointer> ofTopic = pointers.get(topic.id());
@@ -300,12 +297,10 @@ public final class RestoredCluster {
             records.computeIfAbsent(shard, s -> new ArrayList<>()).addAll(records(group, topics));
         }
         Map<Integer, ShardImage> shards = new TreeMap<>();
-        records.forEach(
-                (shard, all) ->
-                        shards.put(
-                                shard,
-                                ShardImage.restored(
-                                        FirstState.INDEX, FirstState.TERM, firstBatch(), all)));
+        records.forEach((shard, all) ->
+                shards.put(
+                        shard,
+                        ShardImage.restored(FirstState.INDEX, FirstState.TERM, firstBatch(), all)));
         return shards;
     }
 
@@ -324,21 +319,20 @@ public final class RestoredCluster {
         Map<TopicIdPartition, CommittedOffset> offsets = new HashMap<>();
         Map<UUID, Integer> partitionCounts = new HashMap<>();
         group.offsets()
-                .forEach(
-                        (partition, at) -> {
-                            Topic topic = topics.get(partition.topicId());
-                            if (topic != null) {
-                                partitionCounts.put(topic.id(), topic.partitions().size());
-                                offsets.put(
-                                        partition,
-                                        new CommittedOffset(
-                                                at.offset(),
-                                                at.leaderEpoch(),
-                                                at.metadata(),
-                                                at.committedAtMillis(),
-                                                OffsetAuthor.parse(at.author())));
-                            }
-                        });
+                .forEach((partition, at) -> {
+                    Topic topic = topics.get(partition.topicId());
+                    if (topic != null) {
+                        partitionCounts.put(topic.id(), topic.partitions().size());
+                        offsets.put(
+                                partition,
+                                new CommittedOffset(
+                                        at.offset(),
+                                        at.leaderEpoch(),
+                                        at.metadata(),
+                                        at.committedAtMillis(),
+                                        OffsetAuthor.parse(at.author())));
+                    }
+                });
         List<String> names =
                 partitionCounts.keySet().stream()
                         .flatMap(id -> Stream.ofNullable(topics.get(id)))

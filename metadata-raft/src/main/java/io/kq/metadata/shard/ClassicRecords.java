@@ -50,16 +50,15 @@ public final class ClassicRecords {
         }
         Map<String, OpaqueBytes> assignments = new HashMap<>();
         after.members()
-                .forEach(
-                        (memberId, member) -> {
-                            if (!member.equals(before.members().get(memberId))) {
-                                records.add(new ClassicMemberChanged(id, member));
-                            }
-                            OpaqueBytes assignment = after.assignment(memberId);
-                            if (!assignment.equals(before.assignment(memberId))) {
-                                assignments.put(memberId, assignment);
-                            }
-                        });
+                .forEach((memberId, member) -> {
+                    if (!member.equals(before.members().get(memberId))) {
+                        records.add(new ClassicMemberChanged(id, member));
+                    }
+                    OpaqueBytes assignment = after.assignment(memberId);
+                    if (!assignment.equals(before.assignment(memberId))) {
+                        assignments.put(memberId, assignment);
+                    }
+                });
         if (!assignments.isEmpty()) {
             records.add(new ClassicAssignmentsChanged(id, assignments));
         }

@@ -1,8 +1,8 @@
 package io.kq.metadata.shard;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -68,12 +68,8 @@ public final class GroupEviction {
     private static List<Candidate> candidates(ShardImage shard, long nowMillis) {
         return shard.groups().values().stream()
                 .filter(image -> image.isAbandoned(IDLE_MIN, nowMillis))
-                .map(
-                        image ->
-                                new Candidate(
-                                        image,
-                                        isRetained(image, nowMillis),
-                                        image.lastUsedMillis()))
+                .map(image ->
+                        new Candidate(image, isRetained(image, nowMillis), image.lastUsedMillis()))
                 .sorted(
                         Comparator.comparing(Candidate::isRetained)
                                 .thenComparingLong(Candidate::lastUsedMillis))

@@ -44,17 +44,16 @@ public final class GroupRecords {
                 .filter(member -> !after.members().containsKey(member))
                 .forEach(member -> records.add(new MemberRemoved(id, member)));
         after.members()
-                .forEach(
-                        (memberId, member) -> {
-                            GroupMember previous = before.members().get(memberId);
-                            GroupMember implied =
-                                    previous != null && groupChanged
-                                            ? previous.inEpoch(after.epoch())
-                                            : previous;
-                            if (!member.equals(implied)) {
-                                records.add(new MemberChanged(id, member));
-                            }
-                        });
+                .forEach((memberId, member) -> {
+                    GroupMember previous = before.members().get(memberId);
+                    GroupMember implied =
+                            previous != null && groupChanged
+                                    ? previous.inEpoch(after.epoch())
+                                    : previous;
+                    if (!member.equals(implied)) {
+                        records.add(new MemberChanged(id, member));
+                    }
+                });
         addTargetChanges(id, before.target(), after.target(), records);
         return records;
     }
@@ -80,11 +79,10 @@ public final class GroupRecords {
                 .filter(member -> !after.byMember().containsKey(member))
                 .forEach(member -> records.add(new TargetRemoved(id, member)));
         after.byMember()
-                .forEach(
-                        (member, partitions) -> {
-                            if (!partitions.equals(previousTarget.get(member))) {
-                                records.add(new TargetChanged(id, member, partitions));
-                            }
-                        });
+                .forEach((member, partitions) -> {
+                    if (!partitions.equals(previousTarget.get(member))) {
+                        records.add(new TargetChanged(id, member, partitions));
+                    }
+                });
     }
 }

@@ -97,11 +97,8 @@ public final class GroupSize {
             bytes +=
                     of(
                             info.aclClient()
-                                    .map(
-                                            client ->
-                                                    List.of(
-                                                            client.principal().name(),
-                                                            client.address()))
+                                    .map(client ->
+                                            List.of(client.principal().name(), client.address()))
                                     .orElse(List.of()));
             bytes +=
                     of(

@@ -39,13 +39,12 @@ public record PendingOffsets(
     /** The offsets of one transaction. */
     public Map<TopicIdPartition, CommittedOffset> of(TransactionKey transaction) {
         Map<TopicIdPartition, CommittedOffset> offsets = new HashMap<>();
-        byPartition.forEach(
-                (partition, all) -> {
-                    int index = indexOf(transaction, all);
-                    if (index >= 0) {
-                        offsets.put(partition, all.get(index).offset());
-                    }
-                });
+        byPartition.forEach((partition, all) -> {
+            int index = indexOf(transaction, all);
+            if (index >= 0) {
+                offsets.put(partition, all.get(index).offset());
+            }
+        });
         return offsets;
     }
 
@@ -92,16 +91,13 @@ public record PendingOffsets(
     /** Returns the records that rebuild these offsets in the same order. */
     List<ShardRecord> records(String groupId) {
         List<ShardRecord> records = new ArrayList<>();
-        byPartition.forEach(
-                (partition, all) -> {
-                    for (Pending one : all) {
-                        records.add(
-                                new ShardRecord.PendingOffsetsAdded(
-                                        groupId,
-                                        one.transaction(),
-                                        Map.of(partition, one.offset())));
-                    }
-                });
+        byPartition.forEach((partition, all) -> {
+            for (Pending one : all) {
+                records.add(
+                        new ShardRecord.PendingOffsetsAdded(
+                                groupId, one.transaction(), Map.of(partition, one.offset())));
+            }
+        });
         return records;
     }
 

@@ -149,18 +149,17 @@ public record ShardImage(
     /** The records that rebuild this image from an empty one. A snapshot stores them. */
     public List<ShardRecord> records() {
         List<ShardRecord> records = new ArrayList<>();
-        groups.forEach(
-                (id, image) -> {
-                    records.addAll(membershipRecords(image.group(), image.changedAtMillis()));
-                    if (!image.topics().equals(KnownTopics.NONE)) {
-                        records.add(new TopicsKnown(id, image.topics()));
-                    }
-                    PMap<TopicIdPartition, CommittedOffset> offsets = image.offsets();
-                    if (!offsets.isEmpty()) {
-                        records.add(new OffsetsCommitted(id, offsets));
-                    }
-                    records.addAll(image.pending().records(id));
-                });
+        groups.forEach((id, image) -> {
+            records.addAll(membershipRecords(image.group(), image.changedAtMillis()));
+            if (!image.topics().equals(KnownTopics.NONE)) {
+                records.add(new TopicsKnown(id, image.topics()));
+            }
+            PMap<TopicIdPartition, CommittedOffset> offsets = image.offsets();
+            if (!offsets.isEmpty()) {
+                records.add(new OffsetsCommitted(id, offsets));
+            }
+            records.addAll(image.pending().records(id));
+        });
         records.addAll(transactions.records());
         return records;
     }

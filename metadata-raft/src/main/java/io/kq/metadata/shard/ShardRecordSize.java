@@ -86,13 +86,12 @@ public final class ShardRecordSize {
                 Math.min(partitions, (long) group.memberCount() * group.partitionCounts().size());
         long tasks =
                 group.streams()
-                        .map(
-                                one ->
-                                        StreamsSize.ofAssignment(
-                                                one.topology(),
-                                                group.memberCount(),
-                                                partitions,
-                                                group.standbyReplicas()))
+                        .map(one ->
+                                StreamsSize.ofAssignment(
+                                        one.topology(),
+                                        group.memberCount(),
+                                        partitions,
+                                        group.standbyReplicas()))
                         .orElse(0L);
         // Each partition can appear twice: in the target assignment and in a member's current
         // assignment.

@@ -88,12 +88,11 @@ public final class ShareGroupRecords {
     private static <K extends Comparable<K>, V> Map<K, V> changed(
             Map<K, V> before, Map<K, V> after) {
         Map<K, V> changed = new TreeMap<>();
-        after.forEach(
-                (key, value) -> {
-                    if (!value.equals(before.get(key))) {
-                        changed.put(key, value);
-                    }
-                });
+        after.forEach((key, value) -> {
+            if (!value.equals(before.get(key))) {
+                changed.put(key, value);
+            }
+        });
         return changed;
     }
 

@@ -27,12 +27,11 @@ record ShareGroupTransition(ShareGroup group)
         return group.with(
                 group.member(record.memberId())
                         .map(known -> known.with(record.profile()))
-                        .orElseGet(
-                                () ->
-                                        ShareGroupMember.joined(
-                                                record.memberId(),
-                                                record.joinedEpoch(),
-                                                record.profile())));
+                        .orElseGet(() ->
+                                ShareGroupMember.joined(
+                                        record.memberId(),
+                                        record.joinedEpoch(),
+                                        record.profile())));
     }
 
     @Override

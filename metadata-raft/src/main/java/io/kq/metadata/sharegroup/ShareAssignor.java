@@ -108,9 +108,8 @@ public final class ShareAssignor {
         fill(subscribers, vacancies);
         balance(subscribers);
         for (Subscriber subscriber : subscribers) {
-            subscriber.partitions.forEach(
-                    partition ->
-                            subscriber.assigned.add(new TopicIdPartition(topic.id(), partition)));
+            subscriber.partitions.forEach(partition ->
+                    subscriber.assigned.add(new TopicIdPartition(topic.id(), partition)));
         }
     }
 

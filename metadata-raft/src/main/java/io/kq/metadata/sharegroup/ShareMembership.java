@@ -75,10 +75,9 @@ public final class ShareMembership {
         ShareGroup after =
                 group.with(
                         known.map(member -> member.with(profile))
-                                .orElseGet(
-                                        () ->
-                                                ShareGroupMember.joined(
-                                                        memberId, group.epoch() + 1, profile)));
+                                .orElseGet(() ->
+                                        ShareGroupMember.joined(
+                                                memberId, group.epoch() + 1, profile)));
         Map<String, Topic> newTopics = newTopics(group, profile, topics);
         String reason;
         if (known.isEmpty()) {
@@ -170,11 +169,10 @@ public final class ShareMembership {
     private static void requireFewPartitions(ShareGroup group) {
         long count =
                 group.subscribedNames().stream()
-                        .mapToLong(
-                                name ->
-                                        group.topics()
-                                                .getOrDefault(name, ShareGroup.AWAITED)
-                                                .partitionCount())
+                        .mapToLong(name ->
+                                group.topics()
+                                        .getOrDefault(name, ShareGroup.AWAITED)
+                                        .partitionCount())
                         .sum();
         if (count > PARTITIONS_MAX) {
             throw new RejectedException(

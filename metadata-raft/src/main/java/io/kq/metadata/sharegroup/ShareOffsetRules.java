@@ -42,19 +42,18 @@ public final class ShareOffsetRules {
     static ShareGroup follow(ShareGroup group, Map<String, Topic> current, long stateEpoch) {
         Map<String, Topic> topics = new HashMap<>();
         Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
-        current.forEach(
-                (name, topic) -> {
-                    if (isBehind(group, name, topic)) {
-                        topics.put(name, topic);
-                        long offset = group.topics().containsKey(name) ? 0 : ShareStart.BY_CONFIG;
-                        for (int i = 0; i < topic.partitionCount(); i++) {
-                            TopicIdPartition partition = new TopicIdPartition(topic.id(), i);
-                            if (!group.starts().containsKey(partition)) {
-                                starts.put(partition, new ShareStart(stateEpoch, offset));
-                            }
-                        }
+        current.forEach((name, topic) -> {
+            if (isBehind(group, name, topic)) {
+                topics.put(name, topic);
+                long offset = group.topics().containsKey(name) ? 0 : ShareStart.BY_CONFIG;
+                for (int i = 0; i < topic.partitionCount(); i++) {
+                    TopicIdPartition partition = new TopicIdPartition(topic.id(), i);
+                    if (!group.starts().containsKey(partition)) {
+                        starts.put(partition, new ShareStart(stateEpoch, offset));
                     }
-                });
+                }
+            }
+        });
         return group.withTopics(topics, forgotten(group)).withStarts(starts, Set.of());
     }
 
@@ -139,10 +138,9 @@ public final class ShareOffsetRules {
         Map<TopicIdPartition, SharePosition> limited =
                 SharePosition.limited(positions, Math.max(0, SharePosition.RANGES_MAX - used));
         Map<TopicIdPartition, ShareStart> starts = new HashMap<>(wanted);
-        starts.replaceAll(
-                (partition, start) ->
-                        ShareStart.of(requireNonNull(limited.get(partition)), start.leaderEpoch())
-                                .inStateEpoch(stateEpoch));
+        starts.replaceAll((partition, start) ->
+                ShareStart.of(requireNonNull(limited.get(partition)), start.leaderEpoch())
+                        .inStateEpoch(stateEpoch));
         return group.withStarts(starts, Set.of());
     }
 
@@ -160,12 +158,11 @@ public final class ShareOffsetRules {
     public static ShareGroup onTopicsDeleted(ShareGroup group, Set<UUID> ids) {
         Map<String, Topic> awaited = new HashMap<>();
         group.topics()
-                .forEach(
-                        (name, topic) -> {
-                            if (ids.contains(topic.id())) {
-                                awaited.put(name, ShareGroup.AWAITED);
-                            }
-                        });
+                .forEach((name, topic) -> {
+                    if (ids.contains(topic.id())) {
+                        awaited.put(name, ShareGroup.AWAITED);
+                    }
+                });
         ShareGroup after = withoutStarts(group, ids).withTopics(awaited, Set.of());
         return awaited.isEmpty() ? after : ShareMembership.rebalanced(after, "a topic was deleted");
     }

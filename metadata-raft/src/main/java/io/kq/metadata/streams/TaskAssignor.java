@@ -1,8 +1,8 @@
 package io.kq.metadata.streams;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -230,15 +230,14 @@ public final class TaskAssignor {
         TreeSet<Worker> byLoad =
                 new TreeSet<>(Comparator.comparingInt(Worker::load).thenComparing(ORDER));
         byLoad.addAll(workers);
-        lacking.forEach(
-                (task, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        Worker worker = standbyFor(task, byLoad);
-                        byLoad.remove(worker);
-                        addStandby(task, worker);
-                        byLoad.add(worker);
-                    }
-                });
+        lacking.forEach((task, count) -> {
+            for (int i = 0; i < count; i++) {
+                Worker worker = standbyFor(task, byLoad);
+                byLoad.remove(worker);
+                addStandby(task, worker);
+                byLoad.add(worker);
+            }
+        });
     }
 
     /** The least loaded worker of another process; among equals, one that has the state. */

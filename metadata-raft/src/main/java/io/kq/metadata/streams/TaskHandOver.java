@@ -57,11 +57,9 @@ public final class TaskHandOver {
         Set<Task> open = requireNonNull(openByProcess.get(processId));
         Tasks wanted = tasks.target().minus(tasks.assigned());
         Tasks granted =
-                wanted.filter(
-                        task ->
-                                !(wanted.open().contains(task) && open.contains(task))
-                                        && !(wanted.active().contains(task)
-                                                && active.contains(task)));
+                wanted.filter(task ->
+                        !(wanted.open().contains(task) && open.contains(task))
+                                && !(wanted.active().contains(task) && active.contains(task)));
         claim(granted, processId);
         return new MemberTasks(tasks.assigned().plus(granted), Tasks.NONE, tasks.target());
     }

@@ -1,9 +1,9 @@
 package io.kq.metadata.transaction;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 

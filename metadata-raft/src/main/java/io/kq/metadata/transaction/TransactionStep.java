@@ -151,10 +151,8 @@ final class TransactionStep {
         boolean agreesWithAbort = request.bumpEpoch() && !request.commit();
         return status.state() != ONGOING
                 && status.replacementOf(request.producer())
-                        .filter(
-                                cause ->
-                                        cause == Cause.END
-                                                || (cause == Cause.ABORT && agreesWithAbort))
+                        .filter(cause ->
+                                cause == Cause.END || (cause == Cause.ABORT && agreesWithAbort))
                         .isPresent();
     }
 

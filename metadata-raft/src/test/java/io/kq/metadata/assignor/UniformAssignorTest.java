@@ -189,32 +189,27 @@ class UniformAssignorTest {
 
     private void check(String when) {
         Map<TopicIdPartition, String> owners = new HashMap<>();
-        members.forEach(
-                (member, wanted) ->
-                        shares.of(member)
-                                .forEach(
-                                        p -> {
-                                            assertThat(wanted).as(when).contains(p.topicId());
-                                            assertThat(owners.put(p, member)).as(when).isNull();
-                                        }));
-        topics.forEach(
-                (topic, count) -> {
-                    boolean wanted = members.values().stream().anyMatch(w -> w.contains(topic));
-                    for (int p = 0; p < count; p++) {
-                        assertThat(owners.containsKey(new TopicIdPartition(topic, p)))
+        members.forEach((member, wanted) ->
+                shares.of(member)
+                        .forEach(p -> {
+                            assertThat(wanted).as(when).contains(p.topicId());
+                            assertThat(owners.put(p, member)).as(when).isNull();
+                        }));
+        topics.forEach((topic, count) -> {
+            boolean wanted = members.values().stream().anyMatch(w -> w.contains(topic));
+            for (int p = 0; p < count; p++) {
+                assertThat(owners.containsKey(new TopicIdPartition(topic, p)))
+                        .as(when)
+                        .isEqualTo(wanted);
+            }
+        });
+        owners.forEach((partition, owner) ->
+                members.forEach((other, wanted) -> {
+                    if (wanted.contains(partition.topicId())) {
+                        assertThat(shares.of(other).size())
                                 .as(when)
-                                .isEqualTo(wanted);
+                                .isGreaterThan(shares.of(owner).size() - 2);
                     }
-                });
-        owners.forEach(
-                (partition, owner) ->
-                        members.forEach(
-                                (other, wanted) -> {
-                                    if (wanted.contains(partition.topicId())) {
-                                        assertThat(shares.of(other).size())
-                                                .as(when)
-                                                .isGreaterThan(shares.of(owner).size() - 2);
-                                    }
-                                }));
+                }));
     }
 }

@@ -17,11 +17,9 @@ class CollidingPartitionsTest {
     void parsesAFullAssignmentOfCollidingPartitions() {
         List<TopicPartition> partitions =
                 List.of("AaAa", "AaBB", "BBAa", "BBBB").stream()
-                        .flatMap(
-                                topic ->
-                                        IntStream.range(0, 90_000)
-                                                .mapToObj(
-                                                        index -> new TopicPartition(topic, index)))
+                        .flatMap(topic ->
+                                IntStream.range(0, 90_000)
+                                        .mapToObj(index -> new TopicPartition(topic, index)))
                         .toList();
 
         var parsed = ConsumerProtocol.parseAssignment(ConsumerProtocol.assignment(partitions));

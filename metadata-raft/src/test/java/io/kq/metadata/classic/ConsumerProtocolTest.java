@@ -86,10 +86,8 @@ class ConsumerProtocolTest {
                     ConsumerProtocol.parseSubscription(OpaqueBytes.of(bytes));
             subscription.ifPresent(one -> names.addAll(one.topics()));
             ConsumerProtocol.parseAssignment(OpaqueBytes.of(bytes))
-                    .ifPresent(
-                            one ->
-                                    one.partitions()
-                                            .forEach(partition -> names.add(partition.topic())));
+                    .ifPresent(one ->
+                            one.partitions().forEach(partition -> names.add(partition.topic())));
 
             assertThat(names).allMatch(name -> TopicName.problem(name).isEmpty());
             rejected += subscription.isEmpty() ? 1 : 0;

@@ -277,18 +277,16 @@ final class SimulatedClient {
                     CompletableFuture<T> response = call.apply(target);
                     history.requested(response);
                     var _ =
-                            response.whenComplete(
-                                    (value, failure) -> {
-                                        history.check(
-                                                failure == null
-                                                        || failure instanceof RejectedException,
-                                                "unexpected " + failure);
-                                        Runnable next =
-                                                failure == null
-                                                        ? () -> onResponse.accept(value)
-                                                        : onFailure;
-                                        world.transmit(() -> complete(request, next));
-                                    });
+                            response.whenComplete((value, failure) -> {
+                                history.check(
+                                        failure == null || failure instanceof RejectedException,
+                                        "unexpected " + failure);
+                                Runnable next =
+                                        failure == null
+                                                ? () -> onResponse.accept(value)
+                                                : onFailure;
+                                world.transmit(() -> complete(request, next));
+                            });
                 };
         world.transmit(arrival);
         if (world.fault(3)) {

@@ -336,20 +336,17 @@ class ShardCodecTest {
         List<Message> variants = new ArrayList<>();
         variants.add(message.toBuilder().setUnknownFields(more).build());
         message.getAllFields()
-                .forEach(
-                        (field, value) -> {
-                            List<?> items = value instanceof List<?> list ? list : List.of(value);
-                            for (Object item : field.isMapField() ? List.of() : items) {
-                                if (item instanceof Message inner) {
-                                    for (Message changed : withOneUnknownField(inner)) {
-                                        Object next =
-                                                field.isRepeated() ? List.of(changed) : changed;
-                                        variants.add(
-                                                message.toBuilder().setField(field, next).build());
-                                    }
-                                }
+                .forEach((field, value) -> {
+                    List<?> items = value instanceof List<?> list ? list : List.of(value);
+                    for (Object item : field.isMapField() ? List.of() : items) {
+                        if (item instanceof Message inner) {
+                            for (Message changed : withOneUnknownField(inner)) {
+                                Object next = field.isRepeated() ? List.of(changed) : changed;
+                                variants.add(message.toBuilder().setField(field, next).build());
                             }
-                        });
+                        }
+                    }
+                });
         return variants;
     }
 

@@ -117,34 +117,31 @@ class BrokerSessionsTest {
         quorum.advance(Duration.ofMillis(3_100));
         assertThat(image().isUp(1)).isFalse();
         assertThat(partitions("t"))
-                .allSatisfy(
-                        p -> {
-                            assertThat(p.leader()).isEqualTo(PartitionImage.NO_LEADER);
-                            assertThat(p.isr()).containsExactly(1);
-                            assertThat(p.leaderEpoch()).isEqualTo(1);
-                        });
+                .allSatisfy(p -> {
+                    assertThat(p.leader()).isEqualTo(PartitionImage.NO_LEADER);
+                    assertThat(p.isr()).containsExactly(1);
+                    assertThat(p.leaderEpoch()).isEqualTo(1);
+                });
         heartbeat(1, epoch, false);
         assertThat(image().isUp(1)).isTrue();
         assertThat(partitions("t"))
-                .allSatisfy(
-                        p -> {
-                            assertThat(p.leader()).isEqualTo(1);
-                            assertThat(p.leaderEpoch()).isEqualTo(2);
-                            assertThat(p.partitionEpoch()).isEqualTo(2);
-                        });
+                .allSatisfy(p -> {
+                    assertThat(p.leader()).isEqualTo(1);
+                    assertThat(p.leaderEpoch()).isEqualTo(2);
+                    assertThat(p.partitionEpoch()).isEqualTo(2);
+                });
     }
 
     @Test
     void noFencedBrokerLeadsBetweenThePartsOfALargeFencing() {
         up(1);
         create("t", 10);
-        quorum.onApplied(
-                (node, delta) -> {
-                    if (!delta.after().isUp(1)) {
-                        assertThat(delta.after().topic("t").orElseThrow().partitions())
-                                .noneMatch(PartitionImage::hasLeader);
-                    }
-                });
+        quorum.onApplied((node, delta) -> {
+            if (!delta.after().isUp(1)) {
+                assertThat(delta.after().topic("t").orElseThrow().partitions())
+                        .noneMatch(PartitionImage::hasLeader);
+            }
+        });
         int entries = quorum.log.size();
         quorum.advance(Duration.ofMillis(3_100));
         assertThat(image().isUp(1)).isFalse();

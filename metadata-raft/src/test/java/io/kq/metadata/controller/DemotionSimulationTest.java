@@ -177,9 +177,8 @@ class DemotionSimulationTest {
             floors.replaceAll((topic, minIsr) -> Math.min(minIsr, partition(topic).isr().size()));
             quorum.advance(Duration.ofSeconds(1));
             quorum.settle();
-            floors.forEach(
-                    (topic, floor) ->
-                            assertThat(partition(topic).isr()).hasSizeGreaterThanOrEqualTo(floor));
+            floors.forEach((topic, floor) ->
+                    assertThat(partition(topic).isr()).hasSizeGreaterThanOrEqualTo(floor));
         }
     }
 
@@ -201,22 +200,19 @@ class DemotionSimulationTest {
         List<Integer> demoted =
                 up(BROKERS).stream().filter(id -> Demotion.isDemoted(id, brokers.image())).toList();
         assertThat(demoted).isSubsetOf(slow).hasSize(Math.min(1, up(slow).size()));
-        minIsrs.forEach(
-                (topic, minIsr) -> {
-                    PartitionImage partition = partition(topic);
-                    List<Integer> running = up(partition.replicas());
-                    List<Integer> fast =
-                            running.stream().filter(id -> !demoted.contains(id)).toList();
-                    if (partition.hasLeader()) {
-                        assertThat(partition.isr())
-                                .hasSameElementsAs(
-                                        fast.size() >= Math.max(2, minIsr) ? fast : running)
-                                .hasSameElementsAs(proposable(partition, minIsr));
-                        assertThat(partition.leader()).isIn(fast.isEmpty() ? running : fast);
-                    }
-                    ElectionDecisions.preferred(partition, brokers.image())
-                            .ifPresent(next -> assertThat(demoted).doesNotContain(next.leader()));
-                });
+        minIsrs.forEach((topic, minIsr) -> {
+            PartitionImage partition = partition(topic);
+            List<Integer> running = up(partition.replicas());
+            List<Integer> fast = running.stream().filter(id -> !demoted.contains(id)).toList();
+            if (partition.hasLeader()) {
+                assertThat(partition.isr())
+                        .hasSameElementsAs(fast.size() >= Math.max(2, minIsr) ? fast : running)
+                        .hasSameElementsAs(proposable(partition, minIsr));
+                assertThat(partition.leader()).isIn(fast.isEmpty() ? running : fast);
+            }
+            ElectionDecisions.preferred(partition, brokers.image())
+                    .ifPresent(next -> assertThat(demoted).doesNotContain(next.leader()));
+        });
     }
 
     private List<Integer> up(Collection<Integer> ids) {

@@ -77,11 +77,10 @@ class LeaderKeepingTest {
         assertThat(quorum.log).hasSize(entries + 1);
         assertThat(brokers.image().isActive(1)).isFalse();
         assertThat(brokers.partitions("t"))
-                .allSatisfy(
-                        p -> {
-                            assertThat(p.leader()).isEqualTo(2);
-                            assertThat(p.isr()).containsExactly(2);
-                        });
+                .allSatisfy(p -> {
+                    assertThat(p.leader()).isEqualTo(2);
+                    assertThat(p.isr()).containsExactly(2);
+                });
         HeartbeatAnswer answer = brokers.heartbeat(1, true);
         assertThat(answer.mayShutDown()).isTrue();
         assertThat(answer.fenced()).isFalse();

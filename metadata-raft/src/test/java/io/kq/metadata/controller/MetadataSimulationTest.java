@@ -136,14 +136,13 @@ class MetadataSimulationTest {
                             Map.of());
             quorum = new SimulatedQuorum(3, config, random, 7);
             quorum.nodes.forEach(node -> checkers.add(new InvariantChecker()));
-            quorum.onApplied(
-                    (node, delta) -> {
-                        checkers.get(node.id).check(delta);
-                        countElections(delta);
-                        if (node.id == quorum.leader && random.nextInt(200) == 0) {
-                            snapshots.add(node.image);
-                        }
-                    });
+            quorum.onApplied((node, delta) -> {
+                checkers.get(node.id).check(delta);
+                countElections(delta);
+                if (node.id == quorum.leader && random.nextInt(200) == 0) {
+                    snapshots.add(node.image);
+                }
+            });
         }
 
         void run(int steps) {
@@ -205,14 +204,15 @@ class MetadataSimulationTest {
                 case 0, 1 -> new DeleteTopic(name, random.nextInt(8) == 0);
                 case 2 -> new AllocateProducerIds(broker, brokerEpochs.getOrDefault(broker, 0L));
                 case 3 -> randomRules("topic-" + random.nextInt(4));
-                default -> new CreateTopic(
-                            name,
-                            1 + random.nextInt(9),
-                            1 + random.nextInt(4),
-                            List.of(),
-                            Map.of("retention.ms", "" + random.nextInt(100)),
-                            random.nextInt(8) == 0,
-                            random.nextInt(8) == 0);
+                default ->
+                        new CreateTopic(
+                                name,
+                                1 + random.nextInt(9),
+                                1 + random.nextInt(4),
+                                List.of(),
+                                Map.of("retention.ms", "" + random.nextInt(100)),
+                                random.nextInt(8) == 0,
+                                random.nextInt(8) == 0);
             };
         }
 
@@ -248,14 +248,13 @@ class MetadataSimulationTest {
             Optional<UUID> id = Optional.of(request.id());
             CompletableFuture<?> reply = quorum.active().controller.submit(id, request.operation());
             CompletableFuture<?> _ =
-                    reply.whenComplete(
-                            (value, failure) -> {
-                                if (failure == null) {
-                                    request.replies().add(value);
-                                } else if (!((RejectedException) failure).definite()) {
-                                    sometimes(Sometimes.UNKNOWN_OUTCOME);
-                                }
-                            });
+                    reply.whenComplete((value, failure) -> {
+                        if (failure == null) {
+                            request.replies().add(value);
+                        } else if (!((RejectedException) failure).definite()) {
+                            sometimes(Sometimes.UNKNOWN_OUTCOME);
+                        }
+                    });
         }
 
         private Registration registration(int id, long incarnation) {

@@ -171,10 +171,9 @@ final class ProbedCluster {
                 new AlterIsr(id, image.broker(id).orElseThrow().brokerEpoch(), List.of());
         var reply = Objects.requireNonNull(controller).submit(Optional.empty(), proposal);
         loop.runDue();
-        return reply.handle(
-                        (results, failure) ->
-                                failure instanceof RejectedException rejected
-                                        && rejected.code() == ErrorCode.NOT_READY)
+        return reply.handle((results, failure) ->
+                        failure instanceof RejectedException rejected
+                                && rejected.code() == ErrorCode.NOT_READY)
                 .getNow(false);
     }
 

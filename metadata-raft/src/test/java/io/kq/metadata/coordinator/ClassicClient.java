@@ -107,11 +107,10 @@ final class ClassicClient {
                 new JoinRequest("g", protocolType, member, name, version, "", settings);
         joined = shard.coordinator.classic().join(request);
         var _ =
-                joined.thenAccept(
-                        response -> {
-                            memberId = response.memberId();
-                            generation = response.generation();
-                        });
+                joined.thenAccept(response -> {
+                    memberId = response.memberId();
+                    generation = response.generation();
+                });
         shard.loop.runDue();
         return this;
     }

@@ -142,9 +142,8 @@ final class ClassicConsumer {
                                             number -> number < count,
                                             number -> number + members.size())
                                     .mapToObj(number -> new TopicPartition("a", number))
-                                    .filter(
-                                            partition ->
-                                                    owners.getOrDefault(partition, id).equals(id))
+                                    .filter(partition ->
+                                            owners.getOrDefault(partition, id).equals(id))
                                     .toList()));
         }
         return assignments;

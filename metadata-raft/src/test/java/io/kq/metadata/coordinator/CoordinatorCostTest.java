@@ -104,11 +104,10 @@ class CoordinatorCostTest {
     private void submitTaking(Duration time) {
         var _ =
                 shard.coordinator.submit(
-                        ShardOperation.read(
-                                image -> {
-                                    shard.clock.advance(time);
-                                    return true;
-                                }));
+                        ShardOperation.read(image -> {
+                            shard.clock.advance(time);
+                            return true;
+                        }));
     }
 
     private long count(ToLongFunction<ActiveCoordinator> counter) {

@@ -78,19 +78,17 @@ class CoordinatorLoopTest {
     /** Adds one to what the group has committed, and tells what it is then. */
     private CompletableFuture<Long> count(String group) {
         CompletableFuture<Long> reply =
-                coordinator.submit(
-                        (seen, nowMillis) -> {
-                            long next = offset(seen, group) + 1;
-                            return new Decided<>(
-                                    List.of(
-                                            new OffsetsCommitted(
-                                                    group,
-                                                    Map.of(
-                                                            PARTITION,
-                                                            new CommittedOffset(
-                                                                    next, 0, "", nowMillis)))),
-                                    next);
-                        });
+                coordinator.submit((seen, nowMillis) -> {
+                    long next = offset(seen, group) + 1;
+                    return new Decided<>(
+                            List.of(
+                                    new OffsetsCommitted(
+                                            group,
+                                            Map.of(
+                                                    PARTITION,
+                                                    new CommittedOffset(next, 0, "", nowMillis)))),
+                            next);
+                });
         loop.runDue();
         return reply;
     }
@@ -173,11 +171,10 @@ class CoordinatorLoopTest {
         CompletableFuture<Long> first = count("g");
         CompletableFuture<Long> good = count("g");
         CompletableFuture<Long> refused =
-                coordinator.submit(
-                        (seen, nowMillis) -> {
-                            throw new RejectedException(
-                                    ErrorCode.GROUP_NOT_EMPTY, "at " + offset(seen, "g"));
-                        });
+                coordinator.submit((seen, nowMillis) -> {
+                    throw new RejectedException(
+                            ErrorCode.GROUP_NOT_EMPTY, "at " + offset(seen, "g"));
+                });
         commit();
         assertThat(first).isCompleted();
         assertThat(refused).isNotDone();
@@ -285,13 +282,11 @@ class CoordinatorLoopTest {
 
     /** Commits {@code offset}, with so many characters of metadata, of three bytes each. */
     private CompletableFuture<Long> set(long offset, int metadataLength) {
-        return coordinator.submit(
-                (seen, nowMillis) -> {
-                    CommittedOffset committed =
-                            new CommittedOffset(offset, 0, "€".repeat(metadataLength), nowMillis);
-                    return new Decided<>(
-                            List.of(new OffsetsCommitted("g", Map.of(PARTITION, committed))),
-                            offset);
-                });
+        return coordinator.submit((seen, nowMillis) -> {
+            CommittedOffset committed =
+                    new CommittedOffset(offset, 0, "€".repeat(metadataLength), nowMillis);
+            return new Decided<>(
+                    List.of(new OffsetsCommitted("g", Map.of(PARTITION, committed))), offset);
+        });
     }
 }

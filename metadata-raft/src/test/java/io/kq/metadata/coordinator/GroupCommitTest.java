@@ -31,12 +31,10 @@ class GroupCommitTest {
     private void requestInALoop(Duration turnaround) {
         var _ =
                 request()
-                        .thenRun(
-                                () -> {
-                                    answered++;
-                                    shard.loop.schedule(
-                                            turnaround, () -> requestInALoop(turnaround));
-                                });
+                        .thenRun(() -> {
+                            answered++;
+                            shard.loop.schedule(turnaround, () -> requestInALoop(turnaround));
+                        });
     }
 
     private void pass(Duration time) {

@@ -250,16 +250,13 @@ class GroupDecisionsTest {
     @Test
     void joinsInOneBatchShareOneEpoch() {
         List<CompletableFuture<GroupMember>> joined = new ArrayList<>();
-        run(
-                batch -> {
-                    for (int i = 0; i < 3; i++) {
-                        CompletableFuture<GroupMember> reply = new CompletableFuture<>();
-                        joined.add(reply);
-                        batch.add(
-                                decisions.join(new Membership("g", "m" + i, false, WANTS_A)),
-                                reply);
-                    }
-                });
+        run(batch -> {
+            for (int i = 0; i < 3; i++) {
+                CompletableFuture<GroupMember> reply = new CompletableFuture<>();
+                joined.add(reply);
+                batch.add(decisions.join(new Membership("g", "m" + i, false, WANTS_A)), reply);
+            }
+        });
         assertThat(image.group("g").orElseThrow().group().epoch()).isEqualTo(1);
         assertThat(joined.stream().mapToInt(member -> member.join().assigned().size()).sum())
                 .isEqualTo(2);

@@ -130,12 +130,8 @@ class MigrationSimulationTest {
         private List<Integer> consumed() {
             List<Integer> all = new ArrayList<>();
             classic.forEach(consumer -> all.addAll(consumer.owned));
-            streaming.forEach(
-                    member ->
-                            member.state()
-                                    .owned()
-                                    .keySet()
-                                    .forEach(one -> all.add(one.partition())));
+            streaming.forEach(member ->
+                    member.state().owned().keySet().forEach(one -> all.add(one.partition())));
             return all;
         }
 

@@ -199,9 +199,8 @@ class PollingSimulationTest {
                 sendsAll = lost || response.isCompletedExceptionally();
                 if (response.isCompletedExceptionally()) {
                     ErrorCode code =
-                            response.handle(
-                                            (reply, failure) ->
-                                                    RejectionCodec.fromThrowable(failure).code())
+                            response.handle((reply, failure) ->
+                                            RejectionCodec.fromThrowable(failure).code())
                                     .join();
                     if (epoch == MemberHeartbeat.LEAVE && code == ErrorCode.UNKNOWN_MEMBER) {
                         // It has repeated a leave that had taken effect.

@@ -84,13 +84,10 @@ class ShareGroupsSimulationTest {
             for (ShareClient client : clients) {
                 assertThat(client.assigned)
                         .isEqualTo(previous.member(client.id).orElseThrow().assigned());
-                client.topics.forEach(
-                        name ->
-                                assertThat(previous.topics())
-                                        .containsEntry(
-                                                name,
-                                                shard.topics.getOrDefault(
-                                                        name, ShareGroup.AWAITED)));
+                client.topics.forEach(name ->
+                        assertThat(previous.topics())
+                                .containsEntry(
+                                        name, shard.topics.getOrDefault(name, ShareGroup.AWAITED)));
             }
         }
 
@@ -189,25 +186,19 @@ class ShareGroupsSimulationTest {
 
         private void checkStarts(ShareGroup group, boolean byOperator) {
             group.starts()
-                    .forEach(
-                            (partition, start) -> {
-                                ShareStart last = seen.put(partition, start);
-                                if (last != null
-                                        && !start.equals(previous.starts().get(partition))) {
-                                    assertThat(start.stateEpoch()).isGreaterThan(last.stateEpoch());
-                                }
-                            });
+                    .forEach((partition, start) -> {
+                        ShareStart last = seen.put(partition, start);
+                        if (last != null && !start.equals(previous.starts().get(partition))) {
+                            assertThat(start.stateEpoch()).isGreaterThan(last.stateEpoch());
+                        }
+                    });
             if (byOperator) {
                 return;
             }
             previous.starts()
-                    .forEach(
-                            (partition, start) ->
-                                    assertThat(group.starts().get(partition))
-                                            .isEqualTo(
-                                                    shard.hasTopic(partition.topicId())
-                                                            ? start
-                                                            : null));
+                    .forEach((partition, start) ->
+                            assertThat(group.starts().get(partition))
+                                    .isEqualTo(shard.hasTopic(partition.topicId()) ? start : null));
             for (String name : previous.topics().keySet()) {
                 Topic topic = Objects.requireNonNull(group.topics().get(name));
                 for (int i = 0; i < topic.partitionCount(); i++) {

@@ -39,12 +39,11 @@ class StreamsSimulationTest {
 
     @Test
     void noTaskRunsTwiceAndTheGroupConverges() {
-        seeds().forEach(
-                        seed -> {
-                            Run run = new Run(seed, false);
-                            assertThat(run.firstConflict()).as("seed " + seed).isEmpty();
-                            run.checkConvergence("seed " + seed);
-                        });
+        seeds().forEach(seed -> {
+            Run run = new Run(seed, false);
+            assertThat(run.firstConflict()).as("seed " + seed).isEmpty();
+            run.checkConvergence("seed " + seed);
+        });
     }
 
     @Test
@@ -165,10 +164,8 @@ class StreamsSimulationTest {
             assertThat(known.active().getOrDefault("keyed", List.of()))
                     .containsExactlyInAnyOrderElementsOf(
                             threads.stream()
-                                    .filter(
-                                            thread ->
-                                                    thread.process()
-                                                            .equals(known.endpoint().host()))
+                                    .filter(thread ->
+                                            thread.process().equals(known.endpoint().host()))
                                     .flatMap(thread -> thread.running.active().stream())
                                     .filter(task -> task.subtopology().equals("1"))
                                     .map(Task::partition)

@@ -57,19 +57,15 @@ class TopicsMadeMeanwhileTest {
     }
 
     private void join(String member, MemberInfo wants) {
-        turn(
-                batch ->
-                        batch.add(
-                                decisions.join(new Membership("g", member, false, wants)),
-                                new CompletableFuture<>()));
+        turn(batch ->
+                batch.add(
+                        decisions.join(new Membership("g", member, false, wants)),
+                        new CompletableFuture<>()));
     }
 
     private void leave(String member) {
-        turn(
-                batch ->
-                        batch.add(
-                                decisions.leave("g", Set.of(member), "left"),
-                                new CompletableFuture<>()));
+        turn(batch ->
+                batch.add(decisions.leave("g", Set.of(member), "left"), new CompletableFuture<>()));
     }
 
     /** As the coordinator does when it is told of a topic. */
@@ -81,14 +77,11 @@ class TopicsMadeMeanwhileTest {
 
     private void tell(TopicIndex changed, Set<UUID> removed) {
         TopicSweep.changed(image, changed, removed)
-                .forEach(
-                        group ->
-                                turn(
-                                        batch ->
-                                                batch.add(
-                                                        decisions.topicsChanged(
-                                                                group.groupId(), group.gone()),
-                                                        new CompletableFuture<>())));
+                .forEach(group ->
+                        turn(batch ->
+                                batch.add(
+                                        decisions.topicsChanged(group.groupId(), group.gone()),
+                                        new CompletableFuture<>())));
     }
 
     private GroupImage group() {
@@ -193,12 +186,10 @@ class TopicsMadeMeanwhileTest {
 
     @Test
     void settingOffsetsMakesTheGroupRememberTheTopic() {
-        turn(
-                batch ->
-                        batch.add(
-                                decisions.setOffsets(
-                                        "g", Map.of(of(A, 0), new Commit(0, -1, "")), false),
-                                new CompletableFuture<>()));
+        turn(batch ->
+                batch.add(
+                        decisions.setOffsets("g", Map.of(of(A, 0), new Commit(0, -1, "")), false),
+                        new CompletableFuture<>()));
         topic("a", A, 3);
         join("m", WANTS_A);
         assertThat(begun()).containsExactlyInAnyOrder(of(A, 0), of(A, 2));
@@ -278,11 +269,10 @@ class TopicsMadeMeanwhileTest {
     }
 
     private void joinWithReset(String member, MemberInfo wants) {
-        turn(
-                batch ->
-                        batch.add(
-                                decisions.join(new Membership("g", member, false, wants, true)),
-                                new CompletableFuture<>()));
+        turn(batch ->
+                batch.add(
+                        decisions.join(new Membership("g", member, false, wants, true)),
+                        new CompletableFuture<>()));
     }
 
     @Test

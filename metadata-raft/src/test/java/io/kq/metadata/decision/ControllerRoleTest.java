@@ -126,20 +126,15 @@ class ControllerRoleTest {
         assertThat(
                         List.of(
                                 refusal(() -> create("u", 0, wrong)),
-                                refusal(
-                                        () ->
-                                                topics.addPartitions(
-                                                        new AddPartitions("t", 2, wrong, false),
-                                                        image)),
+                                refusal(() ->
+                                        topics.addPartitions(
+                                                new AddPartitions("t", 2, wrong, false), image)),
                                 refusal(() -> reassignments.alter(move, image))))
-                .allSatisfy(
-                        refusal -> {
-                            assertThat(refusal.code())
-                                    .isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
-                            assertThat(refusal)
-                                    .hasMessageContainingAll(
-                                            "node 1, which is controller-only", "[2, 3]");
-                        });
+                .allSatisfy(refusal -> {
+                    assertThat(refusal.code()).isEqualTo(ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+                    assertThat(refusal)
+                            .hasMessageContainingAll("node 1, which is controller-only", "[2, 3]");
+                });
     }
 
     @Test

@@ -69,13 +69,10 @@ class InternalTopicsTest {
         createDegraded(STATE, own);
         Map<Integer, Reader> readers = new HashMap<>();
         image.allBrokers()
-                .forEach(
-                        broker ->
-                                readers.put(
-                                        broker.id(),
-                                        new Reader(
-                                                broker.incarnationId(),
-                                                FeatureLevel.METADATA_0_4)));
+                .forEach(broker ->
+                        readers.put(
+                                broker.id(),
+                                new Reader(broker.incarnationId(), FeatureLevel.METADATA_0_4)));
 
         apply(ClusterDecisions.upgrade(readers, image));
 

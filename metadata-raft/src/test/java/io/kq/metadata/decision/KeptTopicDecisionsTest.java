@@ -89,12 +89,10 @@ class KeptTopicDecisionsTest {
                 Images.with(
                         image,
                         IntStream.range(0, partitions - 1)
-                                .mapToObj(
-                                        i ->
-                                                new TierChanged(
-                                                        new TierFact.Pointer(
-                                                                new TopicIdPartition(id, i),
-                                                                UPLOADED)))
+                                .mapToObj(i ->
+                                        new TierChanged(
+                                                new TierFact.Pointer(
+                                                        new TopicIdPartition(id, i), UPLOADED)))
                                 .toArray(MetadataRecord[]::new));
         delete(name);
         return UPLOADED.tier(id);
@@ -160,13 +158,12 @@ class KeptTopicDecisionsTest {
         UUID id = restore("t", Optional.empty(), "u");
         assertThat(image.tiers().restored().values())
                 .singleElement()
-                .satisfies(
-                        restored -> {
-                            assertThat(restored.topicId()).isEqualTo(id);
-                            assertThat(restored.leaderEpoch()).isEqualTo(1);
-                            assertThat(IntStream.range(0, 4).mapToObj(restored::endOffset))
-                                    .containsExactly(10L, 10L, 0L, 0L);
-                        });
+                .satisfies(restored -> {
+                    assertThat(restored.topicId()).isEqualTo(id);
+                    assertThat(restored.leaderEpoch()).isEqualTo(1);
+                    assertThat(IntStream.range(0, 4).mapToObj(restored::endOffset))
+                            .containsExactly(10L, 10L, 0L, 0L);
+                });
 
         delete("u");
         assertThat(image.tiers().restored()).isEmpty();
@@ -392,10 +389,9 @@ class KeptTopicDecisionsTest {
         TierId abandoned = beginCopy();
         UUID copy = beginCopy().topicId();
         assertThat(image.tiers().tombstones()).containsExactly(abandoned);
-        assertThatThrownBy(
-                        () ->
-                                new KeptTopicOperation.EndCopy(abandoned.topicId(), true)
-                                        .decide(decisions, image, turn()))
+        assertThatThrownBy(() ->
+                        new KeptTopicOperation.EndCopy(abandoned.topicId(), true)
+                                .decide(decisions, image, turn()))
                 .hasMessageContaining("purged");
 
         apply(

@@ -80,10 +80,9 @@ class MirrorDecisionsTest {
 
     @Test
     void onlyTheMirrorAddsPartitionsAndAllStartAboveTheSourcesEpoch() {
-        assertThatThrownBy(
-                        () ->
-                                topics.addPartitions(
-                                        new AddPartitions("orders", 2, List.of(), false), image))
+        assertThatThrownBy(() ->
+                        topics.addPartitions(
+                                new AddPartitions("orders", 2, List.of(), false), image))
                 .hasMessageContaining("read-only");
         apply(new MirrorOperation.Grow(orders().id(), 2));
         assertThat(orders().partitions())
@@ -95,11 +94,8 @@ class MirrorDecisionsTest {
     void aTopicIsSealedBeforeItIsWritableAndNoLateCommandUndoesThat() {
         assertThatThrownBy(() -> move(State.PROMOTED, 9L)).hasMessageContaining("cannot become");
         move(State.PROMOTING);
-        assertThatThrownBy(
-                        () ->
-                                apply(
-                                        new MirrorOperation.PutLink(
-                                                LINK.next(MirrorLink.State.PROMOTED))))
+        assertThatThrownBy(() ->
+                        apply(new MirrorOperation.PutLink(LINK.next(MirrorLink.State.PROMOTED))))
                 .hasMessageContaining("still part");
         move(State.PROMOTED, 9L);
         move(State.PROMOTED, 9L);

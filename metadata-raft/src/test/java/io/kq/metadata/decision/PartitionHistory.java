@@ -230,10 +230,8 @@ final class PartitionHistory {
     boolean wasDeleted(int offset) {
         return versions.stream()
                 .flatMap(List::stream)
-                .anyMatch(
-                        log ->
-                                log.start() > offset
-                                        && commonPrefix(log.epochs(), committed) > offset);
+                .anyMatch(log ->
+                        log.start() > offset && commonPrefix(log.epochs(), committed) > offset);
     }
 
     static int commonPrefix(List<Integer> one, List<Integer> other) {

@@ -43,24 +43,14 @@ class SchemaLevelTest {
 
     @Test
     void theRegistrysTopicAndValidationNeedTheLevel() {
-        assertNeedsUpgrade(
-                () ->
-                        SchemaTopic.completed(
-                                new MetadataOperation.CreateTopic(
-                                        RegistryRecord.TOPIC,
-                                        0,
-                                        0,
-                                        List.of(),
-                                        Map.of(),
-                                        false,
-                                        true),
-                                OLDER));
-        SchemaRules.CONFIGS.forEach(
-                config ->
-                        assertNeedsUpgrade(
-                                () ->
-                                        ConfigLevels.requireForTopic(
-                                                config.key(), config.defaultValue(), OLDER)));
+        assertNeedsUpgrade(() ->
+                SchemaTopic.completed(
+                        new MetadataOperation.CreateTopic(
+                                RegistryRecord.TOPIC, 0, 0, List.of(), Map.of(), false, true),
+                        OLDER));
+        SchemaRules.CONFIGS.forEach(config ->
+                assertNeedsUpgrade(() ->
+                        ConfigLevels.requireForTopic(config.key(), config.defaultValue(), OLDER)));
     }
 
     @Test

@@ -115,12 +115,11 @@ class TopicDecisionsTest {
     void topicsAreCreatedWhileABrokerIsDownIfMinIsrIsMet() {
         MetadataImage image = with(three, new BrokerFenced(1, 101, 1));
         assertThat(only(decide(create("t", 2, 3), image)).partitions())
-                .allSatisfy(
-                        p -> {
-                            assertThat(p.replicas()).containsExactlyInAnyOrder(0, 1, 2);
-                            assertThat(p.isr()).containsExactlyInAnyOrder(0, 2);
-                            assertThat(p.leader()).isEqualTo(p.replicas().get(0)).isNotEqualTo(1);
-                        });
+                .allSatisfy(p -> {
+                    assertThat(p.replicas()).containsExactlyInAnyOrder(0, 1, 2);
+                    assertThat(p.isr()).containsExactlyInAnyOrder(0, 2);
+                    assertThat(p.leader()).isEqualTo(p.replicas().get(0)).isNotEqualTo(1);
+                });
         MetadataImage one = with(image, new BrokerShuttingDown(2, 102, 1));
         assertRefused(
                 create("t", 2, 3),

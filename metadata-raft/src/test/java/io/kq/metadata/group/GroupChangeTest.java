@@ -112,10 +112,9 @@ class GroupChangeTest {
     /** Rule 10. */
     @Test
     void topicsThatComeAndGrowChangeTheGroup() {
-        change(
-                c ->
-                        c.join("m1", of("", "a", "later"))
-                                .join("m2", SampleMembers.of("", Set.of(), "la.*")));
+        change(c ->
+                c.join("m1", of("", "a", "later"))
+                        .join("m2", SampleMembers.of("", Set.of(), "la.*")));
         topics.put("later", new Topic(B, 2));
         change(c -> c);
         assertThat(group.epoch()).isEqualTo(2);

@@ -42,12 +42,11 @@ class PatternMatchesTest {
 
             String pattern = List.of("t.*", "t1.*", "t.?7", "none").get(random.nextInt(4));
             Map<UUID, Integer> expected = new HashMap<>();
-            model.forEach(
-                    (name, topic) -> {
-                        if (name.matches(pattern)) {
-                            expected.put(topic.id(), topic.partitionCount());
-                        }
-                    });
+            model.forEach((name, topic) -> {
+                if (name.matches(pattern)) {
+                    expected.put(topic.id(), topic.partitionCount());
+                }
+            });
             assertThat(subscribed(topics, pattern)).as("step %d", step).isEqualTo(expected);
             assertThat(topics.names().size()).isLessThan(1_200);
         }

@@ -140,10 +140,8 @@ final class SimulatedGroup {
         for (GroupMember member : group.members().values()) {
             GroupMember old = before.members().get(member.id());
             member.owned()
-                    .forEach(
-                            (partition, since) ->
-                                    given.compute(
-                                            partition, (p, last) -> given(last, member, since)));
+                    .forEach((partition, since) ->
+                            given.compute(partition, (p, last) -> given(last, member, since)));
             if (old == null || old.version() != member.version()) {
                 onTheWay.add(() -> tell(member));
             }

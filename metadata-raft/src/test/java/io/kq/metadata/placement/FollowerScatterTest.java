@@ -75,15 +75,14 @@ class FollowerScatterTest {
         peers.forEach((id, others) -> others.remove(id));
         Map<Integer, Map<Integer, Integer>> successors = successors(placed);
         assertThat(successors).hasSize(brokers);
-        successors.forEach(
-                (dead, gains) -> {
-                    int led = gains.values().stream().mapToInt(Integer::intValue).sum();
-                    assertThat(gains).as("successors of %d", dead).hasSizeGreaterThan(7);
-                    assertThat(Collections.max(gains.values()))
-                            .as("largest gain from %d: %s", dead, gains)
-                            .isLessThanOrEqualTo(led * 2 / 5);
-                    assertThat(peers.get(dead)).as("peers of %d", dead).hasSizeBetween(10, 34);
-                });
+        successors.forEach((dead, gains) -> {
+            int led = gains.values().stream().mapToInt(Integer::intValue).sum();
+            assertThat(gains).as("successors of %d", dead).hasSizeGreaterThan(7);
+            assertThat(Collections.max(gains.values()))
+                    .as("largest gain from %d: %s", dead, gains)
+                    .isLessThanOrEqualTo(led * 2 / 5);
+            assertThat(peers.get(dead)).as("peers of %d", dead).hasSizeBetween(10, 34);
+        });
         // Only the first and last brokers of a rack, which have fewer neighbours, near that bound.
         int largestGains =
                 successors.values().stream()
@@ -118,10 +117,9 @@ class FollowerScatterTest {
     @Test
     void bothFollowersTakeOverTopicsOfOnePartition() {
         assertThat(successors(fill(brokers(30, id -> ""), () -> 1)).values())
-                .allSatisfy(
-                        gains ->
-                                assertThat(Collections.max(gains.values()))
-                                        .isLessThan(LEADERS_PER_BROKER * 2 / 3));
+                .allSatisfy(gains ->
+                        assertThat(Collections.max(gains.values()))
+                                .isLessThan(LEADERS_PER_BROKER * 2 / 3));
     }
 
     @Test

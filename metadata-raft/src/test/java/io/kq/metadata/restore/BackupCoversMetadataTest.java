@@ -199,16 +199,14 @@ class BackupCoversMetadataTest {
             Message message, Set<FieldDescriptor> fields, Set<FieldDescriptor> seen) {
         fields.addAll(message.getDescriptorForType().getFields());
         message.getAllFields()
-                .forEach(
-                        (field, value) -> {
-                            seen.add(field);
-                            for (Object one :
-                                    value instanceof List<?> many ? many : List.of(value)) {
-                                if (one instanceof Message inner) {
-                                    collect(inner, fields, seen);
-                                }
-                            }
-                        });
+                .forEach((field, value) -> {
+                    seen.add(field);
+                    for (Object one : value instanceof List<?> many ? many : List.of(value)) {
+                        if (one instanceof Message inner) {
+                            collect(inner, fields, seen);
+                        }
+                    }
+                });
     }
 
     private static List<Message> of(Enum<?> kind, List<Message> records) {
@@ -247,17 +245,16 @@ class BackupCoversMetadataTest {
         }
         TopicCreatedRecord.Builder topic = record.getTopicCreated().toBuilder();
         topic.getPartitionsBuilderList()
-                .forEach(
-                        state ->
-                                state.clearIsrIds()
-                                        .clearElrIds()
-                                        .clearUncleanIds()
-                                        .clearLeaderId()
-                                        .clearLeaderEpoch()
-                                        .clearPartitionEpoch()
-                                        .clearUncleanElectionEpoch()
-                                        .clearLateCommitEpoch()
-                                        .clearLostBeforeOffset());
+                .forEach(state ->
+                        state.clearIsrIds()
+                                .clearElrIds()
+                                .clearUncleanIds()
+                                .clearLeaderId()
+                                .clearLeaderEpoch()
+                                .clearPartitionEpoch()
+                                .clearUncleanElectionEpoch()
+                                .clearLateCommitEpoch()
+                                .clearLostBeforeOffset());
         return record.toBuilder().setTopicCreated(topic).build();
     }
 

@@ -61,10 +61,8 @@ class ShareAssignorTest {
             Map<TopicIdPartition, Integer> holders = new HashMap<>();
             group.members()
                     .values()
-                    .forEach(
-                            member ->
-                                    member.assigned()
-                                            .forEach(one -> holders.merge(one, 1, Integer::sum)));
+                    .forEach(member ->
+                            member.assigned().forEach(one -> holders.merge(one, 1, Integer::sum)));
             assertThat(holders.values()).hasSize(1_500).containsOnly(2);
             assertThat(Collections.max(sizes(group)) - Collections.min(sizes(group)))
                     .isLessThanOrEqualTo(1);
@@ -84,10 +82,9 @@ class ShareAssignorTest {
         ShareGroup after = join(before, "new", 1, 900);
 
         before.members()
-                .forEach(
-                        (id, member) ->
-                                assertThat(member.assigned())
-                                        .containsAll(after.member(id).orElseThrow().assigned()));
+                .forEach((id, member) ->
+                        assertThat(member.assigned())
+                                .containsAll(after.member(id).orElseThrow().assigned()));
         assertThat(after.member("new").orElseThrow().assigned()).hasSize(300);
     }
 

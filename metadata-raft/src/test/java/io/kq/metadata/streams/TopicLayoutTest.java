@@ -141,9 +141,8 @@ class TopicLayoutTest {
                                 SampleTopologies.of(first, reading("0", Set.of("b"), Set.of())),
                         "reads no topic", SampleTopologies.of(reading("0", Set.of(), Set.of())),
                         "the maximum is 524288", SampleTopologies.of(reading("0", many, Set.of())))
-                .forEach(
-                        (message, topology) ->
-                                assertThatThrownBy(() -> TopologyRules.requireValid(topology))
-                                        .hasMessageContaining(message));
+                .forEach((message, topology) ->
+                        assertThatThrownBy(() -> TopologyRules.requireValid(topology))
+                                .hasMessageContaining(message));
     }
 }

@@ -78,14 +78,13 @@ public final class AclRules {
             }
         }
         Map<Principal, HostIndex<Map<ResourceType, NameRules>>> rules = new HashMap<>(byPrincipal);
-        touched.forEach(
-                (principal, own) -> {
-                    if (own.isEmpty()) {
-                        rules.remove(principal);
-                    } else {
-                        rules.put(principal, byHost(own));
-                    }
-                });
+        touched.forEach((principal, own) -> {
+            if (own.isEmpty()) {
+                rules.remove(principal);
+            } else {
+                rules.put(principal, byHost(own));
+            }
+        });
         return new AclRules(Collections.unmodifiableNavigableSet(changed), rules, groups);
     }
 

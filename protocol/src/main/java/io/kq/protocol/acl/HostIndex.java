@@ -41,10 +41,8 @@ final class HostIndex<T> {
         Map<K, List<AclBinding>> sorted = new HashMap<>();
         for (AclBinding binding : bindings) {
             keyOf.apply(binding)
-                    .ifPresent(
-                            key ->
-                                    sorted.computeIfAbsent(key, first -> new ArrayList<>())
-                                            .add(binding));
+                    .ifPresent(key ->
+                            sorted.computeIfAbsent(key, first -> new ArrayList<>()).add(binding));
         }
         Map<K, T> index = new HashMap<>();
         sorted.forEach((key, own) -> index.put(key, rules.apply(own)));

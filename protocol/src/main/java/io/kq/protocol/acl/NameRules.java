@@ -54,12 +54,11 @@ final class NameRules {
             }
         }
         NavigableMap<String, Prefix> prefixes = new TreeMap<>();
-        starts.forEach(
-                (text, bits) -> {
-                    Prefix shorter = longestOf(prefixes, text);
-                    int all = shorter == null ? bits : bits | shorter.bits();
-                    prefixes.put(text, new Prefix(text, all, shorter));
-                });
+        starts.forEach((text, bits) -> {
+            Prefix shorter = longestOf(prefixes, text);
+            int all = shorter == null ? bits : bits | shorter.bits();
+            prefixes.put(text, new Prefix(text, all, shorter));
+        });
         return new NameRules(anyName, literals, prefixes);
     }
 

@@ -135,9 +135,8 @@ public final class BackupText {
         backup.groups().stream().sorted(Comparator.comparing(Group::id)).forEach(text::write);
         backup.schemas().stream()
                 .sorted(Comparator.comparing(RegistryRecord::key))
-                .forEach(
-                        record ->
-                                text.line(SchemaLines.KIND, SchemaLines.fields(record).toArray()));
+                .forEach(record ->
+                        text.line(SchemaLines.KIND, SchemaLines.fields(record).toArray()));
         text.wrapped.forEach((name, lines) -> text.line("setting", ALL_BROKERS, name, lines));
         text.endChunk();
         text.chunks.add(lastLine(text.crc).getBytes(UTF_8));
@@ -267,12 +266,11 @@ public final class BackupText {
         line("balancer", policy.toArray());
         balancing
                 .pinned()
-                .forEach(
-                        (topicId, partitions) -> {
-                            List<Object> fields = new ArrayList<>(List.of(topicId));
-                            fields.addAll(partitions);
-                            line("pinned", fields.toArray());
-                        });
+                .forEach((topicId, partitions) -> {
+                    List<Object> fields = new ArrayList<>(List.of(topicId));
+                    fields.addAll(partitions);
+                    line("pinned", fields.toArray());
+                });
     }
 
     private void write(Topic topic) {
@@ -293,12 +291,8 @@ public final class BackupText {
 
     private void write(ClusterBackup.Tiers tiers) {
         tiers.pointers()
-                .forEach(
-                        (partition, at) ->
-                                write(
-                                        at.origin().isPresent() ? UNDELETED_TIER : "tier",
-                                        partition,
-                                        at));
+                .forEach((partition, at) ->
+                        write(at.origin().isPresent() ? UNDELETED_TIER : "tier", partition, at));
         tiers.kept().topics().forEach(this::write);
         tiers.kept().pointers().forEach((partition, at) -> write("kept-tier", partition, at));
         tiers.logEnds().forEach((partition, end) -> line("log-end", partition, end));

@@ -395,10 +395,9 @@ public record ClusterBackup(
                 text,
                 (int)
                         schemas.stream()
-                                .filter(
-                                        record ->
-                                                record instanceof RegistryRecord.IdRecord id
-                                                        && id.definition().isPresent())
+                                .filter(record ->
+                                        record instanceof RegistryRecord.IdRecord id
+                                                && id.definition().isPresent())
                                 .count(),
                 "schema");
         return text.toString();

@@ -12,8 +12,8 @@ import io.kq.protocol.schema.SchemaReference;
 import io.kq.protocol.schema.SchemaType;
 import io.kq.protocol.schema.SubjectConfig;
 import io.kq.protocol.schema.VersionState;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,23 +44,18 @@ final class SchemaLines {
         IdRecord id = (IdRecord) record;
         List<Object> fields = new ArrayList<>(List.of("id", id.id(), id.fingerprint()));
         id.definition()
-                .ifPresent(
-                        schema -> {
-                            fields.addAll(
-                                    List.of(
-                                            schema.type(),
-                                            schema.text(),
-                                            schema.metadata(),
-                                            schema.ruleSet()));
-                            schema.references()
-                                    .forEach(
-                                            one ->
-                                                    fields.addAll(
-                                                            List.of(
-                                                                    one.name(),
-                                                                    one.subject(),
-                                                                    one.version())));
-                        });
+                .ifPresent(schema -> {
+                    fields.addAll(
+                            List.of(
+                                    schema.type(),
+                                    schema.text(),
+                                    schema.metadata(),
+                                    schema.ruleSet()));
+                    schema.references()
+                            .forEach(one ->
+                                    fields.addAll(
+                                            List.of(one.name(), one.subject(), one.version())));
+                });
         return Collections.unmodifiableList(fields);
     }
 
@@ -78,16 +73,12 @@ final class SchemaLines {
                             field.get(1),
                             new SubjectConfig(
                                     optional(field.get(2))
-                                            .map(
-                                                    name ->
-                                                            KnownValues.parse(
-                                                                    Compatibility.class, name)),
+                                            .map(name ->
+                                                    KnownValues.parse(Compatibility.class, name)),
                                     optional(field.get(3)).map(Boolean::valueOf),
                                     optional(field.get(4))
-                                            .map(
-                                                    name ->
-                                                            KnownValues.parse(
-                                                                    RegistryMode.class, name))));
+                                            .map(name ->
+                                                    KnownValues.parse(RegistryMode.class, name))));
             case "id" ->
                     new IdRecord(
                             Integer.parseInt(field.get(1)),

@@ -206,13 +206,12 @@ public record JobHolders(
         if (!released.isEmpty()) {
             parts.add(
                     released.entrySet().stream()
-                            .map(
-                                    at ->
-                                            at.getKey()
-                                                    + ":"
-                                                    + at.getValue().offset()
-                                                    + "@"
-                                                    + at.getValue().leaderEpoch())
+                            .map(at ->
+                                    at.getKey()
+                                            + ":"
+                                            + at.getValue().offset()
+                                            + "@"
+                                            + at.getValue().leaderEpoch())
                             .collect(Collectors.joining("/", RELEASES, "")));
         }
         if (!skipped.isEmpty()) {

@@ -87,27 +87,21 @@ public final class AclCodec {
     public static io.kq.v1.AclFilter toProto(AclFilter filter) {
         io.kq.v1.AclFilter.Builder proto = io.kq.v1.AclFilter.newBuilder();
         filter.type()
-                .ifPresent(
-                        t ->
-                                proto.setResourceType(
-                                        AclResourceType.valueOf(TYPE + requireKnown(t))));
+                .ifPresent(t ->
+                        proto.setResourceType(AclResourceType.valueOf(TYPE + requireKnown(t))));
         filter.name().ifPresent(proto::setResourceName);
         if (filter.names() != NameFilter.ANY) {
             proto.setNameFilter(AclNameFilter.valueOf(NAMES + filter.names()));
         }
         filter.principal().ifPresent(principal -> proto.setPrincipal(principal.toString()));
         filter.operation()
-                .ifPresent(
-                        o ->
-                                proto.setOperation(
-                                        io.kq.v1.AclOperation.valueOf(
-                                                OPERATION + requireKnown(o))));
+                .ifPresent(o ->
+                        proto.setOperation(
+                                io.kq.v1.AclOperation.valueOf(OPERATION + requireKnown(o))));
         filter.permission()
-                .ifPresent(
-                        p ->
-                                proto.setPermission(
-                                        io.kq.v1.AclPermission.valueOf(
-                                                PERMISSION + requireKnown(p))));
+                .ifPresent(p ->
+                        proto.setPermission(
+                                io.kq.v1.AclPermission.valueOf(PERMISSION + requireKnown(p))));
         filter.host().ifPresent(proto::setHost);
         return proto.build();
     }

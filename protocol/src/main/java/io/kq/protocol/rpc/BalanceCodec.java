@@ -51,12 +51,11 @@ public final class BalanceCodec {
     public static BalanceCommand fromProto(AlterBalanceRequest request) {
         Action action =
                 named(Action.values(), ACTION, request.getAction())
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                        ErrorCode.INVALID_ARGUMENT,
-                                                        "The action is missing or unknown.")
-                                                .with("field", "action"));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                                ErrorCode.INVALID_ARGUMENT,
+                                                "The action is missing or unknown.")
+                                        .with("field", "action"));
         return new BalanceCommand(action, request.getTopic(), request.getBrokerIdsList());
     }
 

@@ -11,12 +11,8 @@ public final class MembershipCodec {
 
     public static List<Membership> toProto(Collection<UserMembership> memberships) {
         return memberships.stream()
-                .map(
-                        one ->
-                                Membership.newBuilder()
-                                        .setGroup(one.group())
-                                        .setUser(one.user())
-                                        .build())
+                .map(one ->
+                        Membership.newBuilder().setGroup(one.group()).setUser(one.user()).build())
                 .toList();
     }
 

@@ -218,10 +218,8 @@ public final class MirrorCodec {
     private static io.kq.v1.MirrorSelection withKnownParts(io.kq.v1.MirrorSelection selection) {
         List<String> known =
                 allSkipped(selection)
-                        .filter(
-                                name ->
-                                        KnownValues.find(MirrorSelection.Part.class, name)
-                                                .isPresent())
+                        .filter(name ->
+                                KnownValues.find(MirrorSelection.Part.class, name).isPresent())
                         .toList();
         return selection.toBuilder().clearSkipped().clearAlsoSkipped().addAllSkipped(known).build();
     }

@@ -29,14 +29,13 @@ public final class ScramCodec {
             ScramMechanism mechanism, Optional<ScramCredential> credential) {
         ScramCredentialChange.Builder change =
                 ScramCredentialChange.newBuilder().setMechanism(toProto(mechanism));
-        credential.ifPresent(
-                one ->
-                        change.setCredential(
-                                io.kq.v1.ScramCredential.newBuilder()
-                                        .setIterations(one.iterations())
-                                        .setSalt(ByteString.copyFrom(one.salt()))
-                                        .setStoredKey(ByteString.copyFrom(one.storedKey()))
-                                        .setServerKey(ByteString.copyFrom(one.serverKey()))));
+        credential.ifPresent(one ->
+                change.setCredential(
+                        io.kq.v1.ScramCredential.newBuilder()
+                                .setIterations(one.iterations())
+                                .setSalt(ByteString.copyFrom(one.salt()))
+                                .setStoredKey(ByteString.copyFrom(one.storedKey()))
+                                .setServerKey(ByteString.copyFrom(one.serverKey()))));
         return change.build();
     }
 

@@ -42,13 +42,8 @@ public record SchemaDefinition(
     /** 128 bits of a SHA-256 hash of all parts. It is stored, so it must never change. */
     public UUID fingerprint() {
         List<String> parts = new ArrayList<>(List.of(type.name(), text, metadata, ruleSet));
-        references.forEach(
-                one ->
-                        parts.addAll(
-                                List.of(
-                                        one.name(),
-                                        one.subject(),
-                                        Integer.toString(one.version()))));
+        references.forEach(one ->
+                parts.addAll(List.of(one.name(), one.subject(), Integer.toString(one.version()))));
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             parts.forEach(part -> digest.update((part.length() + ":" + part).getBytes(UTF_8)));

@@ -118,20 +118,18 @@ public final class KeptPositions {
     private static StoredTopicPositions.Group encode(GroupPositions group) {
         var proto = StoredTopicPositions.Group.newBuilder().setGroupId(group.groupId());
         group.offsets()
-                .forEach(
-                        (partition, at) ->
-                                proto.addOffsetsBuilder()
-                                        .setPartition(partition)
-                                        .setOffset(at.offset())
-                                        .setLeaderEpoch(at.leaderEpoch())
-                                        .setMetadata(at.metadata()));
+                .forEach((partition, at) ->
+                        proto.addOffsetsBuilder()
+                                .setPartition(partition)
+                                .setOffset(at.offset())
+                                .setLeaderEpoch(at.leaderEpoch())
+                                .setMetadata(at.metadata()));
         group.queues()
-                .forEach(
-                        (partition, at) ->
-                                proto.addQueuesBuilder()
-                                        .setPartition(partition)
-                                        .setStartOffset(at.startOffset())
-                                        .addAllFinished(at.finished().deltas()));
+                .forEach((partition, at) ->
+                        proto.addQueuesBuilder()
+                                .setPartition(partition)
+                                .setStartOffset(at.startOffset())
+                                .addAllFinished(at.finished().deltas()));
         return proto.build();
     }
 

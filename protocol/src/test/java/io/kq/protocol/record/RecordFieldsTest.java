@@ -55,11 +55,10 @@ class RecordFieldsTest {
 
     private static List<Optional<ByteBuffer>> fieldsByReader(ByteBuffer batch) {
         return RecordReader.readAll(batch, batch.remaining()).stream()
-                .flatMap(
-                        record ->
-                                Stream.of(
-                                        Optional.ofNullable(record.key()),
-                                        Optional.ofNullable(record.value())))
+                .flatMap(record ->
+                        Stream.of(
+                                Optional.ofNullable(record.key()),
+                                Optional.ofNullable(record.value())))
                 .map(field -> field.map(ByteBuffer::wrap))
                 .toList();
     }

@@ -52,12 +52,11 @@ class InboundMarshallerTest {
     void packedNeedNotBeTheLastField() throws IOException {
         ByteString batch = ByteString.copyFrom(messages.recordBatch(3000));
         byte[] item =
-                fields(
-                        out -> {
-                            out.writeBytes(15, batch);
-                            out.writeString(2, "after");
-                            out.writeUInt64(1, 9);
-                        });
+                fields(out -> {
+                    out.writeBytes(15, batch);
+                    out.writeString(2, "after");
+                    out.writeUInt64(1, 9);
+                });
 
         ProduceFrame frame = parse(item);
 
@@ -100,12 +99,11 @@ class InboundMarshallerTest {
         Records first = Records.newBuilder().addRecords(Record.newBuilder().setOffset(1)).build();
         Records last = Records.newBuilder().addRecords(Record.newBuilder().setOffset(2)).build();
         byte[] item =
-                fields(
-                        out -> {
-                            out.writeMessage(14, first);
-                            out.writeBytes(15, ByteString.copyFromUtf8("x"));
-                            out.writeMessage(14, last);
-                        });
+                fields(out -> {
+                    out.writeMessage(14, first);
+                    out.writeBytes(15, ByteString.copyFromUtf8("x"));
+                    out.writeMessage(14, last);
+                });
 
         assertThat(parse(item).entries().get(0).plain()).isEqualTo(last);
     }
@@ -175,11 +173,10 @@ class InboundMarshallerTest {
                         ErrorCode.INVALID_ARGUMENT,
                         ErrorCode.INVALID_ARGUMENT);
         assertThat(frame.entries())
-                .allSatisfy(
-                        e -> {
-                            assertThat(e.packed()).isNull();
-                            assertThat(e.plain()).isNull();
-                        });
+                .allSatisfy(e -> {
+                    assertThat(e.packed()).isNull();
+                    assertThat(e.plain()).isNull();
+                });
     }
 
     @Test

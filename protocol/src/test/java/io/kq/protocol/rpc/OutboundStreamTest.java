@@ -114,10 +114,8 @@ class OutboundStreamTest {
                                 new OutgoingFrame.Part<>(
                                         FetchData.getDefaultInstance(), new BrokenBody())));
 
-        assertThatThrownBy(
-                        () ->
-                                ((Drainable) FETCH.stream(frame))
-                                        .drainTo(new ByteArrayOutputStream()))
+        assertThatThrownBy(() ->
+                        ((Drainable) FETCH.stream(frame)).drainTo(new ByteArrayOutputStream()))
                 .isInstanceOf(IOException.class)
                 .hasMessage("disk");
     }

@@ -61,13 +61,12 @@ public final class DurableFile {
 
     /** Renames a file atomically, over any file of the new name. Syncs nothing. */
     public static void rename(Path from, Path to) throws IOException {
-        FileRetries.OF_PLATFORM.run(
-                () ->
-                        Files.move(
-                                from,
-                                to,
-                                StandardCopyOption.ATOMIC_MOVE,
-                                StandardCopyOption.REPLACE_EXISTING));
+        FileRetries.OF_PLATFORM.run(() ->
+                Files.move(
+                        from,
+                        to,
+                        StandardCopyOption.ATOMIC_MOVE,
+                        StandardCopyOption.REPLACE_EXISTING));
     }
 
     private static void discard(Path temporary, Exception reason) {

@@ -42,11 +42,10 @@ public final class LoopDelays {
     public Optional<WorkAge> longest() {
         long dueBeforeNanos = clock.nanoTime() - INTERVAL_NANOS;
         return loops.stream()
-                .map(
-                        loop ->
-                                new WorkAge(
-                                        loop.name(),
-                                        Duration.ofNanos(dueBeforeNanos - loop.ranNanos().get())))
+                .map(loop ->
+                        new WorkAge(
+                                loop.name(),
+                                Duration.ofNanos(dueBeforeNanos - loop.ranNanos().get())))
                 .filter(delay -> !delay.age().isNegative())
                 .reduce(WorkAge::older);
     }

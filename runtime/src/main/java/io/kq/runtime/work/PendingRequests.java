@@ -91,10 +91,8 @@ public final class PendingRequests {
     private void onFailed(Request request) {
         long nowNanos = clock.nanoTime();
         if (request.hasWaitedLong(nowNanos)) {
-            failures.updateAndGet(
-                    last ->
-                            new Failures(
-                                    request.api(), startOf(request, last, nowNanos), nowNanos));
+            failures.updateAndGet(last ->
+                    new Failures(request.api(), startOf(request, last, nowNanos), nowNanos));
         }
     }
 

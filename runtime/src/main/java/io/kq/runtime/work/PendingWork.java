@@ -61,14 +61,13 @@ public final class PendingWork {
     public <T> CompletableFuture<T> attempt(
             Object key, CompletableFuture<T> attempt, Predicate<T> isProgress) {
         begin(key);
-        return attempt.whenComplete(
-                (result, failure) -> {
-                    if (failure == null && isProgress.test(result)) {
-                        finish(key);
-                    } else {
-                        onFailed(key);
-                    }
-                });
+        return attempt.whenComplete((result, failure) -> {
+            if (failure == null && isProgress.test(result)) {
+                finish(key);
+            } else {
+                onFailed(key);
+            }
+        });
     }
 
     private void onFailed(Object key) {
@@ -86,10 +85,8 @@ public final class PendingWork {
         long now = clock.nanoTime();
         return items.values().stream()
                 .filter(item -> !item.isAbandoned(now))
-                .map(
-                        item ->
-                                new WorkAge(
-                                        "", Duration.ofNanos(Math.max(0, now - item.sinceNanos()))))
+                .map(item ->
+                        new WorkAge("", Duration.ofNanos(Math.max(0, now - item.sinceNanos()))))
                 .reduce(WorkAge::older);
     }
 }

@@ -43,14 +43,13 @@ class DurableFileTest {
             throws Exception {
         Path file = directory.resolve("meta.properties");
         DurableFile.replace(file, "old".getBytes(UTF_8));
-        assertThatThrownBy(
-                        () ->
-                                DurableFile.replace(
-                                        file,
-                                        out -> {
-                                            out.write(new byte[1 << 20]);
-                                            throw new IOException("No space left on device");
-                                        }))
+        assertThatThrownBy(() ->
+                        DurableFile.replace(
+                                file,
+                                out -> {
+                                    out.write(new byte[1 << 20]);
+                                    throw new IOException("No space left on device");
+                                }))
                 .hasMessage("No space left on device");
         assertThat(file).hasContent("old");
         try (var files = Files.list(directory)) {

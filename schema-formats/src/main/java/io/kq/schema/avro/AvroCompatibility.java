@@ -175,11 +175,10 @@ final class AvroCompatibility {
         }
         budget.spend(branches.size());
         return branches.stream()
-                .filter(
-                        branch ->
-                                branch.getType() == writer.getType()
-                                        ? namesMatch(branch, writer)
-                                        : isPromoted(branch, writer))
+                .filter(branch ->
+                        branch.getType() == writer.getType()
+                                ? namesMatch(branch, writer)
+                                : isPromoted(branch, writer))
                 .findFirst();
     }
 

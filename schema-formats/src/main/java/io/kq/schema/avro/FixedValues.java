@@ -77,15 +77,14 @@ final class FixedValues {
     }
 
     private static List<Long> partsOfObject(JsonNode value) {
-        value.forEachEntry(
-                (name, part) -> {
-                    if (!DURATION_PARTS.contains(name)) {
-                        throw new PayloadProblem("not one of " + DURATION_PARTS).within(name);
-                    }
-                    if (!part.canConvertToExactIntegral() || !part.canConvertToLong()) {
-                        throw PayloadProblem.expected("a whole number", part).within(name);
-                    }
-                });
+        value.forEachEntry((name, part) -> {
+            if (!DURATION_PARTS.contains(name)) {
+                throw new PayloadProblem("not one of " + DURATION_PARTS).within(name);
+            }
+            if (!part.canConvertToExactIntegral() || !part.canConvertToLong()) {
+                throw PayloadProblem.expected("a whole number", part).within(name);
+            }
+        });
         return DURATION_PARTS.stream().map(name -> value.path(name).longValue()).toList();
     }
 

@@ -127,10 +127,9 @@ public final class RegistryCopy {
             due =
                     copy.versions.values().stream()
                             .flatMap(version -> version.definition().references().stream())
-                            .filter(
-                                    one ->
-                                            !done.contains(one.subject())
-                                                    && known.apply(one.target()).isEmpty())
+                            .filter(one ->
+                                    !done.contains(one.subject())
+                                            && known.apply(one.target()).isEmpty())
                             .map(SchemaReference::subject)
                             .collect(Collectors.toCollection(TreeSet::new));
         }
@@ -195,11 +194,8 @@ public final class RegistryCopy {
     /** Empty if the source cannot list them. Reading each subject then shows what is wrong. */
     private <T> List<T> listSchemas(String path, Function<SchemaVersion, T> kept) {
         try {
-            return source.parsing(
-                            () ->
-                                    source.list(
-                                            path,
-                                            json -> kept.apply(listed(json.getAsJsonObject()))))
+            return source.parsing(() ->
+                            source.list(path, json -> kept.apply(listed(json.getAsJsonObject()))))
                     .orElse(List.of());
         } catch (RegistryException failure) {
             if (failure.kind() == RegistryException.Kind.UNREACHABLE) {
@@ -370,37 +366,30 @@ public final class RegistryCopy {
     private void readConfig(String subject) {
         source.find(subject.isEmpty() ? "/config" : "/config/" + SourceRegistry.encode(subject))
                 .map(JsonElement::getAsJsonObject)
-                .ifPresent(
-                        json -> {
-                            configs.put(
-                                    subject,
-                                    new SubjectConfig(
-                                            member(json, "compatibilityLevel")
-                                                    .map(
-                                                            level ->
-                                                                    KnownValues.parse(
-                                                                            Compatibility.class,
-                                                                            level.getAsString())),
-                                            member(json, "normalize")
-                                                    .map(JsonElement::getAsBoolean),
-                                            Optional.empty()));
-                            json.keySet().stream()
-                                    .filter(
-                                            name ->
-                                                    !COPIED_SETTINGS.contains(name)
-                                                            && member(json, name).isPresent())
-                                    .forEach(
-                                            name ->
-                                                    warnings.accept(
-                                                            "WARNING: kq has no setting '"
-                                                                    + name
-                                                                    + "'; it is not copied"
-                                                                    + (subject.isEmpty()
-                                                                            ? "."
-                                                                            : " for subject "
-                                                                                    + subject
-                                                                                    + ".")));
-                        });
+                .ifPresent(json -> {
+                    configs.put(
+                            subject,
+                            new SubjectConfig(
+                                    member(json, "compatibilityLevel")
+                                            .map(level ->
+                                                    KnownValues.parse(
+                                                            Compatibility.class,
+                                                            level.getAsString())),
+                                    member(json, "normalize").map(JsonElement::getAsBoolean),
+                                    Optional.empty()));
+                    json.keySet().stream()
+                            .filter(name ->
+                                    !COPIED_SETTINGS.contains(name)
+                                            && member(json, name).isPresent())
+                            .forEach(name ->
+                                    warnings.accept(
+                                            "WARNING: kq has no setting '"
+                                                    + name
+                                                    + "'; it is not copied"
+                                                    + (subject.isEmpty()
+                                                            ? "."
+                                                            : " for subject " + subject + ".")));
+                });
     }
 
     static Optional<JsonElement> member(JsonObject json, String name) {

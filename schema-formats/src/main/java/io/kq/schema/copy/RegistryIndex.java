@@ -15,14 +15,10 @@ public record RegistryIndex(SourceRegistry source) {
 
     /** Empty if the registry does not tell it, or no longer has {@code knownId}. */
     public Optional<Integer> highestId(int knownId) {
-        return source.parsing(
-                () ->
-                        source.find("/schemas/ids/" + knownId + "?fetchMaxId=true")
-                                .flatMap(
-                                        json ->
-                                                RegistryCopy.member(
-                                                        json.getAsJsonObject(), "maxId"))
-                                .map(JsonElement::getAsInt));
+        return source.parsing(() ->
+                source.find("/schemas/ids/" + knownId + "?fetchMaxId=true")
+                        .flatMap(json -> RegistryCopy.member(json.getAsJsonObject(), "maxId"))
+                        .map(JsonElement::getAsInt));
     }
 
     public boolean has(long id) {
@@ -31,16 +27,13 @@ public record RegistryIndex(SourceRegistry source) {
 
     /** The subjects with a version of this id; none if the registry cannot list them. */
     public List<String> subjectsOf(long id) {
-        return source.parsing(
-                () ->
-                        source.find("/schemas/ids/" + id + "/versions?deleted=true").stream()
-                                .flatMap(json -> json.getAsJsonArray().asList().stream())
-                                .map(
-                                        use ->
-                                                RegistryCopy.required(
-                                                                use.getAsJsonObject(), "subject")
-                                                        .getAsString())
-                                .distinct()
-                                .toList());
+        return source.parsing(() ->
+                source.find("/schemas/ids/" + id + "/versions?deleted=true").stream()
+                        .flatMap(json -> json.getAsJsonArray().asList().stream())
+                        .map(use ->
+                                RegistryCopy.required(use.getAsJsonObject(), "subject")
+                                        .getAsString())
+                        .distinct()
+                        .toList());
     }
 }

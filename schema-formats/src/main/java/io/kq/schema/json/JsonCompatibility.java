@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kq.schema.format.Reasons;
 import io.kq.schema.format.WorkBudget;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -216,10 +216,8 @@ final class JsonCompatibility {
         return !claim.part().equals(OWN_KEYWORDS)
                 && claim.writer().has(claim.part())
                 && branches(claim.writer(), claim.part()).stream()
-                        .allMatch(
-                                one ->
-                                        holds(new Claim(claim.reader(), claim.part(), one))
-                                                .isEmpty());
+                        .allMatch(one ->
+                                holds(new Claim(claim.reader(), claim.part(), one)).isEmpty());
     }
 
     private List<Finding> someBranch(Claim claim) {
@@ -284,10 +282,8 @@ final class JsonCompatibility {
             budget.allocate(8L * all.size());
             possible =
                     all.valueStream()
-                            .filter(
-                                    one ->
-                                            !union.equals("oneOf")
-                                                    || !withinWriter().isShadowed(all, one))
+                            .filter(one ->
+                                    !union.equals("oneOf") || !withinWriter().isShadowed(all, one))
                             .toList();
             branches.put(all, possible);
         }
@@ -312,12 +308,11 @@ final class JsonCompatibility {
         return schema.get("type")
                 .valueStream()
                 .limit(TYPES_MAX)
-                .<JsonNode>map(
-                        type ->
-                                JsonNodeFactory.instance
-                                        .objectNode()
-                                        .<ObjectNode>setAll((ObjectNode) schema)
-                                        .set("type", type))
+                .<JsonNode>map(type ->
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .<ObjectNode>setAll((ObjectNode) schema)
+                                .set("type", type))
                 .toList();
     }
 

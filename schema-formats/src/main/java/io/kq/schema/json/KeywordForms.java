@@ -123,11 +123,10 @@ final class KeywordForms {
                         ? IntStream.range(0, from.size())
                                 .mapToObj(i -> Map.entry("" + i, from.get(i)))
                         : from.propertyStream();
-        return children.flatMap(
-                        child ->
-                                path(child.getValue(), node)
-                                        .map(rest -> child.getKey() + "." + rest)
-                                        .stream())
+        return children.flatMap(child ->
+                        path(child.getValue(), node)
+                                .map(rest -> child.getKey() + "." + rest)
+                                .stream())
                 .findFirst();
     }
 

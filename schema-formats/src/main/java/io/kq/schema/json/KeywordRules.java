@@ -3,8 +3,8 @@ package io.kq.schema.json;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kq.schema.format.JsonTrees;
 import java.math.BigDecimal;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -86,12 +86,11 @@ final class KeywordRules {
     private Set<String> writtenTypes() {
         Set<String> types = declaredTypes(writer);
         listed(writer)
-                .ifPresent(
-                        values -> {
-                            Set<String> used = new HashSet<>();
-                            values.forEach(value -> used.addAll(typesOf(value)));
-                            types.retainAll(used);
-                        });
+                .ifPresent(values -> {
+                    Set<String> used = new HashSet<>();
+                    values.forEach(value -> used.addAll(typesOf(value)));
+                    types.retainAll(used);
+                });
         return types;
     }
 
@@ -116,11 +115,10 @@ final class KeywordRules {
     /** The same as text in which 1.0 equals 1. A set of strings withstands colliding hashes. */
     private Optional<Set<String>> values(JsonNode schema) {
         return listed(schema)
-                .map(
-                        values ->
-                                values.stream()
-                                        .map(KeywordRules::text)
-                                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+                .map(values ->
+                        values.stream()
+                                .map(KeywordRules::text)
+                                .collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     private static String text(JsonNode value) {
@@ -144,12 +142,11 @@ final class KeywordRules {
             written.get().stream()
                     .filter(value -> !accepted.get().contains(value))
                     .findFirst()
-                    .ifPresent(
-                            value ->
-                                    add(
-                                            "the reader does not accept the value "
-                                                    + value
-                                                    + " (ENUM_ARRAY_NARROWED)"));
+                    .ifPresent(value ->
+                            add(
+                                    "the reader does not accept the value "
+                                            + value
+                                            + " (ENUM_ARRAY_NARROWED)"));
         }
     }
 
@@ -208,12 +205,11 @@ final class KeywordRules {
         boolean flagged = schema.path(exclusive).booleanValue();
         return Stream.of(inclusive, exclusive)
                 .filter(keyword -> schema.path(keyword).isNumber())
-                .map(
-                        keyword ->
-                                new Bound(
-                                        asUpper.apply(schema.get(keyword).decimalValue()),
-                                        keyword.equals(inclusive) && !flagged,
-                                        keyword))
+                .map(keyword ->
+                        new Bound(
+                                asUpper.apply(schema.get(keyword).decimalValue()),
+                                keyword.equals(inclusive) && !flagged,
+                                keyword))
                 .min(Bound.ORDER);
     }
 

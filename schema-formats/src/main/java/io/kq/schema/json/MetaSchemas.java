@@ -32,7 +32,8 @@ final class MetaSchemas {
         }
         String directory = address.group(1);
         String toRoot = "\"\\$ref\": \"https://json-schema.org" + directory + "schema\"";
-        try (InputStream in = SpecificationVersion.class.getResourceAsStream(directory + address.group(2))) {
+        try (InputStream in =
+                SpecificationVersion.class.getResourceAsStream(directory + address.group(2))) {
             return in == null
                     ? Optional.empty()
                     : Optional.of(

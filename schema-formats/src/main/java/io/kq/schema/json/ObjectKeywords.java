@@ -24,9 +24,8 @@ final class ObjectKeywords implements Keyword {
         this.additional = schema.schema("additionalProperties");
         this.names = schema.isAtLeast(Dialect.DRAFT_6) ? schema.schema("propertyNames") : null;
         schema.schemasByName("patternProperties")
-                .forEach(
-                        (regex, one) ->
-                                patterned.add(new Patterned(schema.bundle().pattern(regex), one)));
+                .forEach((regex, one) ->
+                        patterned.add(new Patterned(schema.bundle().pattern(regex), one)));
     }
 
     static void addTo(List<Keyword> keywords, Definition schema) {

@@ -107,10 +107,9 @@ final class PresenceKeywords implements Keyword {
     }
 
     private Violation missing(Rule rule) {
-        return Violation.of(
-                () ->
-                        rule.trigger() == ALWAYS
-                                ? "required, but missing"
-                                : "required with '" + names.get(rule.trigger()) + "', but missing");
+        return Violation.of(() ->
+                rule.trigger() == ALWAYS
+                        ? "required, but missing"
+                        : "required with '" + names.get(rule.trigger()) + "', but missing");
     }
 }

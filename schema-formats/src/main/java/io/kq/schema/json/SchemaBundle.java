@@ -97,13 +97,11 @@ final class SchemaBundle {
                 REFS.stream()
                         .filter(schema::has)
                         .findFirst()
-                        .ifPresent(
-                                keyword -> {
-                                    JsonNode target =
-                                            index.target(schema, schema.get(keyword).asText());
-                                    resolved.put(schema, target);
-                                    pending.add(target);
-                                });
+                        .ifPresent(keyword -> {
+                            JsonNode target = index.target(schema, schema.get(keyword).asText());
+                            resolved.put(schema, target);
+                            pending.add(target);
+                        });
             }
         }
         IdentityHashMap<JsonNode, String> names = new IdentityHashMap<>();

@@ -25,12 +25,11 @@ record SizeRange(int min, int max, String unit) {
         if (size >= min && size <= max) {
             return null;
         }
-        return Violation.of(
-                () ->
-                        (size < min ? "expected at least " + min : "expected at most " + max)
-                                + " "
-                                + unit
-                                + ", found "
-                                + size);
+        return Violation.of(() ->
+                (size < min ? "expected at least " + min : "expected at most " + max)
+                        + " "
+                        + unit
+                        + ", found "
+                        + size);
     }
 }

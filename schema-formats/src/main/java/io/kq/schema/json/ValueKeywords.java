@@ -48,12 +48,11 @@ final class ValueKeywords {
                     || (integers && found == JsonType.NUMBER && isInteger(text, value, byValue))) {
                 return null;
             }
-            return Violation.of(
-                    () ->
-                            "expected "
-                                    + (declared.isArray() ? declared : declared.textValue())
-                                    + ", found "
-                                    + name(found));
+            return Violation.of(() ->
+                    "expected "
+                            + (declared.isArray() ? declared : declared.textValue())
+                            + ", found "
+                            + name(found));
         };
     }
 

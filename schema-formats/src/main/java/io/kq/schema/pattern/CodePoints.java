@@ -33,10 +33,8 @@ final class CodePoints {
     static CodePoints union(List<CodePoints> sets) {
         long[] ranges =
                 sets.stream()
-                        .flatMapToLong(
-                                set ->
-                                        IntStream.range(0, set.rangeCount())
-                                                .mapToLong(set::packedRange))
+                        .flatMapToLong(set ->
+                                IntStream.range(0, set.rangeCount()).mapToLong(set::packedRange))
                         .sorted()
                         .toArray();
         int[] bounds = new int[2 * ranges.length];

@@ -27,13 +27,12 @@ final class Editions {
         return SUPPORTED.stream()
                 .filter(edition -> literal.equals(StringLiterals.quote(name(edition))))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                LinkedFile.invalid(
-                                        "the edition "
-                                                + literal
-                                                + " is not one of "
-                                                + SUPPORTED.stream().map(Editions::name).toList()));
+                .orElseThrow(() ->
+                        LinkedFile.invalid(
+                                "the edition "
+                                        + literal
+                                        + " is not one of "
+                                        + SUPPORTED.stream().map(Editions::name).toList()));
     }
 
     static String name(Edition edition) {
@@ -69,10 +68,9 @@ final class Editions {
                 && !anyHasVisibility(proto.getEnumTypeList())
                 && LinkedFile.messages(file).stream()
                         .map(message -> message.toProto())
-                        .noneMatch(
-                                message ->
-                                        message.hasVisibility()
-                                                || anyHasVisibility(message.getEnumTypeList()));
+                        .noneMatch(message ->
+                                message.hasVisibility()
+                                        || anyHasVisibility(message.getEnumTypeList()));
     }
 
     private static boolean anyHasVisibility(List<EnumDescriptorProto> enums) {

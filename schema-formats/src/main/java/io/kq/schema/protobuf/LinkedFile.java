@@ -150,15 +150,14 @@ record LinkedFile(
         for (String name : proto.getDependencyList()) {
             dependencies.add(
                     find(name, imports)
-                            .orElseThrow(
-                                    () ->
-                                            invalid(
-                                                    "import \""
-                                                            + name
-                                                            + "\" is not one of the schema's"
-                                                            + " references. References resolve only"
-                                                            + " inside the registry, never by URL"
-                                                            + " or file.")));
+                            .orElseThrow(() ->
+                                    invalid(
+                                            "import \""
+                                                    + name
+                                                    + "\" is not one of the schema's"
+                                                    + " references. References resolve only"
+                                                    + " inside the registry, never by URL"
+                                                    + " or file.")));
         }
         // Serializers register no reference for an option import. Its options then stay as written.
         for (String name : proto.getOptionDependencyList()) {

@@ -75,10 +75,9 @@ final class LinkingCost {
         length +=
                 file.getServices().stream()
                         .flatMap(service -> service.getMethods().stream())
-                        .mapToLong(
-                                method ->
-                                        (long) method.getInputType().getFullName().length()
-                                                + method.getOutputType().getFullName().length())
+                        .mapToLong(method ->
+                                (long) method.getInputType().getFullName().length()
+                                        + method.getOutputType().getFullName().length())
                         .sum();
         // Printing holds them in the descriptor, in lines, in a block, and in the indented block.
         budget.spend(length / 16);
@@ -174,12 +173,11 @@ final class LinkingCost {
         Scope scope = define(service.getName(), outer);
         merge(service.getOptions());
         service.getMethodList()
-                .forEach(
-                        method -> {
-                            merge(method.getOptions());
-                            Scope own = define(method.getName(), scope);
-                            lookUp(method.getInputType(), own);
-                            lookUp(method.getOutputType(), own);
-                        });
+                .forEach(method -> {
+                    merge(method.getOptions());
+                    Scope own = define(method.getName(), scope);
+                    lookUp(method.getInputType(), own);
+                    lookUp(method.getOutputType(), own);
+                });
     }
 }

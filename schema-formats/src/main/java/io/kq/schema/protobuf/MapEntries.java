@@ -135,12 +135,11 @@ final class MapEntries {
     private static List<DescriptorProto> movedLast(DescriptorProto scope) {
         return scope.getNestedTypeList().stream()
                 .sorted(Comparator.comparing(implicitIn(scope)::test))
-                .map(
-                        type ->
-                                type.toBuilder()
-                                        .clearNestedType()
-                                        .addAllNestedType(movedLast(type))
-                                        .buildPartial())
+                .map(type ->
+                        type.toBuilder()
+                                .clearNestedType()
+                                .addAllNestedType(movedLast(type))
+                                .buildPartial())
                 .toList();
     }
 }

@@ -92,22 +92,18 @@ final class MessageJson {
                             DynamicMessage.newBuilder(type));
             if (own.isPresent()) {
                 return type.getFields().stream()
-                        .filter(
-                                field ->
-                                        field.getName().equals(name)
-                                                || field.getJsonName().equals(name))
-                        .filter(
-                                field ->
-                                        field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
-                                                && !field.isRepeated())
+                        .filter(field ->
+                                field.getName().equals(name) || field.getJsonName().equals(name))
+                        .filter(field ->
+                                field.getJavaType() == FieldDescriptor.JavaType.MESSAGE
+                                        && !field.isRepeated())
                         .findFirst()
-                        .map(
-                                field ->
-                                        locate(
-                                                parser,
-                                                field.getMessageType(),
-                                                member.getValue(),
-                                                own.get()))
+                        .map(field ->
+                                locate(
+                                        parser,
+                                        field.getMessageType(),
+                                        member.getValue(),
+                                        own.get()))
                         .orElseGet(() -> new PayloadProblem(own.get()))
                         .within(name);
             }

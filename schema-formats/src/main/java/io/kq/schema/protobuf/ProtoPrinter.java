@@ -113,7 +113,9 @@ final class ProtoPrinter {
     private String body(DescriptorProto message) {
         TypeOrder types = new TypeOrder(message.getNestedTypeList(), this::message);
         Map<Integer, List<FieldDescriptorProto>> byOneof =
-                order(message.getFieldList(), Comparator.comparingInt(FieldDescriptorProto::getNumber))
+                order(
+                                message.getFieldList(),
+                                Comparator.comparingInt(FieldDescriptorProto::getNumber))
                         .stream()
                         .collect(
                                 Collectors.groupingBy(
@@ -307,12 +309,8 @@ final class ProtoPrinter {
                 "enum " + type.getName(),
                 reserved(
                         type.getReservedRangeList().stream()
-                                .map(
-                                        range ->
-                                                range(
-                                                        range.getStart(),
-                                                        range.getEnd(),
-                                                        Integer.MAX_VALUE))
+                                .map(range ->
+                                        range(range.getStart(), range.getEnd(), Integer.MAX_VALUE))
                                 .toList(),
                         type.getReservedNameList()),
                 options(type.getOptions()),
@@ -320,7 +318,8 @@ final class ProtoPrinter {
                         + each(
                                 order(
                                         values.subList(1, values.size()),
-                                        Comparator.comparingInt(EnumValueDescriptorProto::getNumber)),
+                                        Comparator.comparingInt(
+                                                EnumValueDescriptorProto::getNumber)),
                                 line));
     }
 

@@ -106,10 +106,9 @@ final class ProtoText {
         }
         file.getImports().forEach(name -> proto.addDependency(StringLiterals.text(name)));
         file.getPublicImports()
-                .forEach(
-                        name ->
-                                proto.addPublicDependency(proto.getDependencyCount())
-                                        .addDependency(StringLiterals.text(name)));
+                .forEach(name ->
+                        proto.addPublicDependency(proto.getDependencyCount())
+                                .addDependency(StringLiterals.text(name)));
         for (String name : file.getWeakImports()) {
             if (isEdition2024()) {
                 proto.addOptionDependency(StringLiterals.text(name));
@@ -168,25 +167,23 @@ final class ProtoText {
         addOneofs(proto, message.getOneOfs());
         addSyntheticOneofs(proto);
         message.getReserveds()
-                .forEach(
-                        reserved ->
-                                ranges(
-                                        reserved.getValues(),
-                                        proto::addReservedName,
-                                        (first, last) ->
-                                                proto.addReservedRangeBuilder()
-                                                        .setStart(first)
-                                                        .setEnd(last + 1)));
+                .forEach(reserved ->
+                        ranges(
+                                reserved.getValues(),
+                                proto::addReservedName,
+                                (first, last) ->
+                                        proto.addReservedRangeBuilder()
+                                                .setStart(first)
+                                                .setEnd(last + 1)));
         message.getExtensions()
-                .forEach(
-                        range ->
-                                ranges(
-                                        range.getValues(),
-                                        name -> {},
-                                        (first, last) ->
-                                                proto.addExtensionRangeBuilder()
-                                                        .setStart(first)
-                                                        .setEnd(last + 1)));
+                .forEach(range ->
+                        ranges(
+                                range.getValues(),
+                                name -> {},
+                                (first, last) ->
+                                        proto.addExtensionRangeBuilder()
+                                                .setStart(first)
+                                                .setEnd(last + 1)));
         message.getExtendDeclarations().forEach(extend -> nestedExtends.add(extend.getLocation()));
         return proto.addAllExtension(extensions(message.getExtendDeclarations())).build();
     }
@@ -324,15 +321,14 @@ final class ProtoText {
                     constant.getOptions());
         }
         element.getReserveds()
-                .forEach(
-                        reserved ->
-                                ranges(
-                                        reserved.getValues(),
-                                        proto::addReservedName,
-                                        (first, last) ->
-                                                proto.addReservedRangeBuilder()
-                                                        .setStart(first)
-                                                        .setEnd(enumEnd(first, last))));
+                .forEach(reserved ->
+                        ranges(
+                                reserved.getValues(),
+                                proto::addReservedName,
+                                (first, last) ->
+                                        proto.addReservedRangeBuilder()
+                                                .setStart(first)
+                                                .setEnd(enumEnd(first, last))));
         return proto.build();
     }
 

@@ -80,9 +80,8 @@ final class ProtobufCompatibility {
     /** Names are compared, and copied into reasons. */
     private static long steps(Descriptor message) {
         return message.getFields().stream()
-                .mapToLong(
-                        field ->
-                                1 + (field.getFullName().length() + typeName(field).length()) / 256)
+                .mapToLong(field ->
+                        1 + (field.getFullName().length() + typeName(field).length()) / 256)
                 .sum();
     }
 
@@ -134,10 +133,9 @@ final class ProtobufCompatibility {
             }
         } else if (read.getType() != written.getType()
                 && INTERCHANGEABLE.stream()
-                        .noneMatch(
-                                group ->
-                                        group.contains(read.getType())
-                                                && group.contains(written.getType()))) {
+                        .noneMatch(group ->
+                                group.contains(read.getType())
+                                        && group.contains(written.getType()))) {
             boolean scalars = !isMessage(read) && !isMessage(written);
             reasons.add(
                     place,
@@ -157,10 +155,9 @@ final class ProtobufCompatibility {
                 oneof.getFields().stream()
                         .map(read -> writer.findFieldByNumber(read.getNumber()))
                         .filter(Objects::nonNull)
-                        .map(
-                                written ->
-                                        Objects.<Object>requireNonNullElse(
-                                                written.getRealContainingOneof(), written))
+                        .map(written ->
+                                Objects.<Object>requireNonNullElse(
+                                        written.getRealContainingOneof(), written))
                         .distinct()
                         .count();
         if (independent > 1) {

@@ -351,23 +351,21 @@ public final class ProtobufSchema implements ParsedSchema {
         List<Descriptor> messages = LinkedFile.messages(descriptor());
         String qualified = descriptor().getPackage() + "." + name;
         return (name.isEmpty() ? numbering.first().stream() : messages.stream())
-                .filter(
-                        message ->
-                                name.isEmpty()
-                                        || message.getFullName().equals(name)
-                                        || message.getFullName().equals(qualified))
+                .filter(message ->
+                        name.isEmpty()
+                                || message.getFullName().equals(name)
+                                || message.getFullName().equals(qualified))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.INVALID_ARGUMENT,
-                                        "The schema has no message '"
-                                                + name
-                                                + "'. It has "
-                                                + messages.stream()
-                                                        .limit(20)
-                                                        .map(Descriptor::getFullName)
-                                                        .toList()
-                                                + "."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.INVALID_ARGUMENT,
+                                "The schema has no message '"
+                                        + name
+                                        + "'. It has "
+                                        + messages.stream()
+                                                .limit(20)
+                                                .map(Descriptor::getFullName)
+                                                .toList()
+                                        + "."));
     }
 }

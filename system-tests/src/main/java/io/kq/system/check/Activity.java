@@ -66,10 +66,8 @@ enum Activity {
         return Stream.of(values())
                 .filter(activity -> activity.counters.matcher(counter).find())
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "no activity has the counter " + counter));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("no activity has the counter " + counter));
     }
 
     boolean isExplainedBy(String finding) {

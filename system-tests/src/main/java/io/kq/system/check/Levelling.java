@@ -46,30 +46,20 @@ public final class Levelling {
         List<String> shortfalls =
                 new ArrayList<>(nodes.isEmpty() ? List.of("no samples") : List.of());
         StringBuilder summary = new StringBuilder("medians of each third of the run");
-        nodes.forEach(
-                (node, resources) ->
-                        resources.forEach(
-                                (resource, samples) -> {
-                                    String name = "node " + node + " " + resource;
-                                    if (samples.size() < SAMPLES_MIN) {
-                                        shortfalls.add(
-                                                name + " has only " + samples.size() + " samples");
-                                        return;
-                                    }
-                                    List<Long> thirds =
-                                            List.of(
-                                                    median(samples, 0),
-                                                    median(samples, 1),
-                                                    median(samples, 2));
-                                    summary.append("\n        ")
-                                            .append(name)
-                                            .append(' ')
-                                            .append(thirds);
-                                    if (thirds.get(2) - thirds.get(1) > resource.noise) {
-                                        findings.violation(
-                                                "L3", "%s still grows: %s", name, samples);
-                                    }
-                                }));
+        nodes.forEach((node, resources) ->
+                resources.forEach((resource, samples) -> {
+                    String name = "node " + node + " " + resource;
+                    if (samples.size() < SAMPLES_MIN) {
+                        shortfalls.add(name + " has only " + samples.size() + " samples");
+                        return;
+                    }
+                    List<Long> thirds =
+                            List.of(median(samples, 0), median(samples, 1), median(samples, 2));
+                    summary.append("\n        ").append(name).append(' ').append(thirds);
+                    if (thirds.get(2) - thirds.get(1) > resource.noise) {
+                        findings.violation("L3", "%s still grows: %s", name, samples);
+                    }
+                }));
         return Verdict.of(findings, shortfalls, summary.toString());
     }
 

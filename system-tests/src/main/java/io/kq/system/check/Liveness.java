@@ -75,21 +75,20 @@ public final class Liveness {
      */
     public void sample(Duration now, Map<String, Long> counters, List<Health> health) {
         stalls.keySet().retainAll(counters.keySet());
-        counters.forEach(
-                (name, value) -> {
-                    Stall stall = stalls.get(name);
-                    if (stall == null || value > stall.value) {
-                        stalls.put(name, new Stall(value, now));
-                    } else {
-                        judge(
-                                name,
-                                stall,
-                                now,
-                                health.stream()
-                                        .filter(one -> !one.explains(name))
-                                        .max(Comparator.comparing(Health::asked)));
-                    }
-                });
+        counters.forEach((name, value) -> {
+            Stall stall = stalls.get(name);
+            if (stall == null || value > stall.value) {
+                stalls.put(name, new Stall(value, now));
+            } else {
+                judge(
+                        name,
+                        stall,
+                        now,
+                        health.stream()
+                                .filter(one -> !one.explains(name))
+                                .max(Comparator.comparing(Health::asked)));
+            }
+        });
 
         samples++;
         healthySamples += health.stream().anyMatch(one -> one.problems().isEmpty()) ? 1 : 0;

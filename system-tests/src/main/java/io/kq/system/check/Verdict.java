@@ -74,11 +74,10 @@ public final class Verdict {
                     fault.admin() / NANOS,
                     fault.errors().values().stream().mapToInt(Integer::intValue).sum());
         }
-        broken.forEach(
-                (rule, each) -> {
-                    out.println("broken  " + rule + " " + times(each.count()));
-                    each.examples().forEach(example -> out.println("        " + example));
-                });
+        broken.forEach((rule, each) -> {
+            out.println("broken  " + rule + " " + times(each.count()));
+            each.examples().forEach(example -> out.println("        " + example));
+        });
         doesNotCount.forEach(reason -> out.println("void    " + reason));
         out.println(
                 "verdict "

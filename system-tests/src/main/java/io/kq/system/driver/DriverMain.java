@@ -120,16 +120,15 @@ public final class DriverMain {
 
     private static List<Acks> acks(String text) {
         return Arrays.stream(text.split(",", -1))
-                .map(
-                        each ->
-                                switch (each.toLowerCase(Locale.ROOT)) {
-                                    case "all" -> Acks.ALL;
-                                    case "1" -> Acks.LEADER;
-                                    case "0" -> Acks.NONE;
-                                    default ->
-                                            throw new IllegalArgumentException(
-                                                    "acks are all, 1 or 0, not " + each);
-                                })
+                .map(each ->
+                        switch (each.toLowerCase(Locale.ROOT)) {
+                            case "all" -> Acks.ALL;
+                            case "1" -> Acks.LEADER;
+                            case "0" -> Acks.NONE;
+                            default ->
+                                    throw new IllegalArgumentException(
+                                            "acks are all, 1 or 0, not " + each);
+                        })
                 .toList();
     }
 

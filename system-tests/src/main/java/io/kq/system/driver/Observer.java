@@ -61,10 +61,8 @@ final class Observer implements AutoCloseable {
         this.questions = questions;
         nodes =
                 plan.bootstrap().stream()
-                        .map(
-                                address ->
-                                        KqAdmin.open(
-                                                plan.client(List.of(address), "observer", ASK_MAX)))
+                        .map(address ->
+                                KqAdmin.open(plan.client(List.of(address), "observer", ASK_MAX)))
                         .toList();
         changing = KqAdmin.open(plan.client(plan.bootstrap(), "operator", BOUND));
     }
@@ -114,16 +112,15 @@ final class Observer implements AutoCloseable {
     }
 
     private void told(long question, PartitionDescription p) {
-        history.write(
-                t ->
-                        new Event.StateTold(
-                                t,
-                                question,
-                                p.index(),
-                                p.leader(),
-                                p.leaderEpoch(),
-                                p.partitionEpoch(),
-                                p.isr()));
+        history.write(t ->
+                new Event.StateTold(
+                        t,
+                        question,
+                        p.index(),
+                        p.leader(),
+                        p.leaderEpoch(),
+                        p.partitionEpoch(),
+                        p.isr()));
         states.merge(
                 p.index(),
                 p,
@@ -261,17 +258,16 @@ final class Observer implements AutoCloseable {
         StringBuilder words = new StringBuilder();
         states.values().stream()
                 .sorted(java.util.Comparator.comparingInt(PartitionDescription::index))
-                .forEach(
-                        p ->
-                                words.append(words.isEmpty() ? "" : " ")
-                                        .append(p.index())
-                                        .append('=')
-                                        .append(p.leader())
-                                        .append('/')
-                                        .append(p.leaderEpoch())
-                                        .append('/')
-                                        .append(p.isr().toString().replace(" ", ""))
-                                        .append(p.elr().isEmpty() ? "" : "/elr" + p.elr()));
+                .forEach(p ->
+                        words.append(words.isEmpty() ? "" : " ")
+                                .append(p.index())
+                                .append('=')
+                                .append(p.leader())
+                                .append('/')
+                                .append(p.leaderEpoch())
+                                .append('/')
+                                .append(p.isr().toString().replace(" ", ""))
+                                .append(p.elr().isEmpty() ? "" : "/elr" + p.elr()));
         return words.toString();
     }
 

@@ -41,14 +41,13 @@ final class OffsetWatch implements AutoCloseable {
         nexts = new long[plan.partitions()];
         probes =
                 plan.bootstrap().stream()
-                        .map(
-                                address ->
-                                        new WireProbe(
-                                                address,
-                                                plan.profile().tls(),
-                                                plan.profile().authorization(),
-                                                plan.topic(),
-                                                BOUND))
+                        .map(address ->
+                                new WireProbe(
+                                        address,
+                                        plan.profile().tls(),
+                                        plan.profile().authorization(),
+                                        plan.topic(),
+                                        BOUND))
                         .toList();
     }
 
@@ -95,15 +94,14 @@ final class OffsetWatch implements AutoCloseable {
         history.write(t -> new Event.Asked(t, question));
         List<Told> answers = probe.offsets(plan.partitions());
         for (Told told : answers) {
-            history.write(
-                    t ->
-                            new Event.OffsetTold(
-                                    t,
-                                    question,
-                                    told.partition(),
-                                    told.earliest() ? Bound.LOG_START : Bound.HIGH_WATERMARK,
-                                    told.leaderEpoch(),
-                                    told.offset()));
+            history.write(t ->
+                    new Event.OffsetTold(
+                            t,
+                            question,
+                            told.partition(),
+                            told.earliest() ? Bound.LOG_START : Bound.HIGH_WATERMARK,
+                            told.leaderEpoch(),
+                            told.offset()));
         }
         if (!answers.isEmpty()) {
             answered = question;
@@ -119,16 +117,15 @@ final class OffsetWatch implements AutoCloseable {
                             .mapToLong(bytes -> WrittenValue.read(bytes, partition))
                             .toArray();
             nexts[partition] = read.first() + values.length;
-            history.write(
-                    t ->
-                            new Event.Polled(
-                                    t,
-                                    READER,
-                                    partition,
-                                    position,
-                                    read.highWatermark(),
-                                    read.first(),
-                                    values));
+            history.write(t ->
+                    new Event.Polled(
+                            t,
+                            READER,
+                            partition,
+                            position,
+                            read.highWatermark(),
+                            read.first(),
+                            values));
         }
     }
 

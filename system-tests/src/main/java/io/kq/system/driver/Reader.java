@@ -76,10 +76,8 @@ final class Reader implements AutoCloseable {
                 () -> {
                     poll();
                     return ends.entrySet().stream()
-                            .allMatch(
-                                    end ->
-                                            log.nexts().getOrDefault(end.getKey(), -1L)
-                                                    >= end.getValue());
+                            .allMatch(end ->
+                                    log.nexts().getOrDefault(end.getKey(), -1L) >= end.getValue());
                 });
     }
 

@@ -72,15 +72,14 @@ public final class Workload implements AutoCloseable {
 
     /** Makes the topic, waits until all its replicas are in sync, and starts everybody. */
     public void start() {
-        history.write(
-                t ->
-                        new Event.Started(
-                                t,
-                                plan.topic(),
-                                plan.partitions(),
-                                plan.replicas(),
-                                plan.minIsr(),
-                                !clients.equals(Clients.GRPC)));
+        history.write(t ->
+                new Event.Started(
+                        t,
+                        plan.topic(),
+                        plan.partitions(),
+                        plan.replicas(),
+                        plan.minIsr(),
+                        !clients.equals(Clients.GRPC)));
         boolean created = Progress.await(BEGIN_MAX, observer::createTopic);
         observer.start();
         if (!created || !awaitInSync(plan.replicas(), BEGIN_MAX)) {

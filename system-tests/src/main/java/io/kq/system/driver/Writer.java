@@ -78,11 +78,10 @@ final class Writer implements AutoCloseable {
         history.write(t -> new Event.Sent(t, value, partition, acks));
         var unused =
                 producer.send(partition, bytes)
-                        .whenComplete(
-                                (offset, failure) -> {
-                                    underWay.decrementAndGet(partition);
-                                    ended(value, partition, offset, failure);
-                                });
+                        .whenComplete((offset, failure) -> {
+                            underWay.decrementAndGet(partition);
+                            ended(value, partition, offset, failure);
+                        });
     }
 
     private void ended(

@@ -115,10 +115,8 @@ final class HandMadeHistory {
     HandMadeHistory state(int leader, int epoch, int version, Integer... isr) {
         long question = questions++;
         return asked(question)
-                .event(
-                        t ->
-                                new Event.StateTold(
-                                        t, question, 0, leader, epoch, version, List.of(isr)));
+                .event(t ->
+                        new Event.StateTold(t, question, 0, leader, epoch, version, List.of(isr)));
     }
 
     /** Another node's response to the request of the last {@link #state}. */

@@ -125,12 +125,11 @@ final class ScriptedTransactions {
 
     /** Commits in the model, and tells the producer nothing. */
     void apply(int transaction) {
-        sent.forEach(
-                (value, one) -> {
-                    if (one.transaction() == transaction && offsets.containsKey(value)) {
-                        visible.add(value);
-                    }
-                });
+        sent.forEach((value, one) -> {
+            if (one.transaction() == transaction && offsets.containsKey(value)) {
+                visible.add(value);
+            }
+        });
         groupOffset = pendingOffsets.getOrDefault(transaction, groupOffset);
     }
 

@@ -70,10 +70,9 @@ final class Books implements AutoCloseable {
                                 Drill.TIMEOUT,
                                 () ->
                                         ends.entrySet().stream()
-                                                .allMatch(
-                                                        end ->
-                                                                consumer.position(end.getKey())
-                                                                        >= end.getValue())))
+                                                .allMatch(end ->
+                                                        consumer.position(end.getKey())
+                                                                >= end.getValue())))
                 .as("read up to %s", ends)
                 .isTrue();
     }

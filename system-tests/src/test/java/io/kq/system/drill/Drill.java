@@ -150,10 +150,8 @@ public final class Drill {
                 TIMEOUT,
                 () ->
                         store.listAll(TierKeys.TOPICS + changelog + "/").stream()
-                                        .filter(
-                                                object ->
-                                                        object.key()
-                                                                .matches(".*/0/log/0+-.*batches"))
+                                        .filter(object ->
+                                                object.key().matches(".*/0/log/0+-.*batches"))
                                         .count()
                                 > 1);
         say("the changelog was compacted, and copied again");

@@ -36,9 +36,8 @@ final class MetadataCheck {
                                 + " log.retention=3d",
                         "schemas register --subject orders-value --file " + schema,
                         "consume orders --group idle --from-beginning --max-messages 1")
-                .forEach(
-                        command ->
-                                eventually(command, Drill.TIMEOUT, () -> kq.run(command) != null));
+                .forEach(command ->
+                        eventually(command, Drill.TIMEOUT, () -> kq.run(command) != null));
     }
 
     ClusterBackup export() throws IOException {

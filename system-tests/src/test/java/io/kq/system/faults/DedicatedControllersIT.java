@@ -178,13 +178,8 @@ class DedicatedControllersIT {
                 TIMEOUT,
                 () ->
                         workloads.keySet().stream()
-                                .flatMap(
-                                        topic ->
-                                                admin
-                                                        .describeTopic(topic)
-                                                        .join()
-                                                        .partitions()
-                                                        .stream())
+                                .flatMap(topic ->
+                                        admin.describeTopic(topic).join().partitions().stream())
                                 .allMatch(partition -> partition.leader() == survivor.id()));
         mark(Mark.BIT, "broker " + survivor.id() + " leads every partition");
 
@@ -214,11 +209,10 @@ class DedicatedControllersIT {
     }
 
     private void require(String what, Predicate<Workload> happens) {
-        workloads.forEach(
-                (topic, workload) ->
-                        assertThat(happens.test(workload))
-                                .as("%s of %s: %s", what, topic, workload.state())
-                                .isTrue());
+        workloads.forEach((topic, workload) ->
+                assertThat(happens.test(workload))
+                        .as("%s of %s: %s", what, topic, workload.state())
+                        .isTrue());
     }
 
     /** This includes full ISRs. */

@@ -202,11 +202,8 @@ public enum KafkaClients implements Clients {
         public List<Delivered> poll(Duration timeout) {
             List<Delivered> records = new ArrayList<>();
             call(() -> consumer.poll(timeout))
-                    .forEach(
-                            one ->
-                                    records.add(
-                                            new Delivered(
-                                                    one.partition(), one.offset(), one.value())));
+                    .forEach(one ->
+                            records.add(new Delivered(one.partition(), one.offset(), one.value())));
             return records;
         }
 

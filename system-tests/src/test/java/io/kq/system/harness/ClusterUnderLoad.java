@@ -167,10 +167,8 @@ public final class ClusterUnderLoad implements AutoCloseable {
                 TIMEOUT,
                 () -> {
                     if (IntStream.range(0, plan.partitions())
-                            .allMatch(
-                                    index ->
-                                            workload.leader(index)
-                                                    == replicas.apply(index).get(0))) {
+                            .allMatch(index ->
+                                    workload.leader(index) == replicas.apply(index).get(0))) {
                         return true;
                     }
                     workload.electPreferred();

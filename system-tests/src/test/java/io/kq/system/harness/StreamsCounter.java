@@ -91,11 +91,10 @@ public final class StreamsCounter implements AutoCloseable {
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         KafkaStreams instance = new KafkaStreams(topology(), settings);
-        instance.setUncaughtExceptionHandler(
-                failure -> {
-                    failures.add(failure);
-                    return StreamThreadExceptionResponse.REPLACE_THREAD;
-                });
+        instance.setUncaughtExceptionHandler(failure -> {
+            failures.add(failure);
+            return StreamThreadExceptionResponse.REPLACE_THREAD;
+        });
         instance.start();
         instances.add(instance);
     }

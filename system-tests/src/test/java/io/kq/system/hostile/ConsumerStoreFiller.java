@@ -72,22 +72,18 @@ record ConsumerStoreFiller(StoreFiller filler, Predicate<String> isFull) {
     void fetchSessions(Supplier<KafkaSocket> connections) {
         var topic = new FetchRequestData.FetchTopic().setTopic(WIDE_TOPIC);
         range(0, WIDE_PARTITIONS)
-                .forEach(
-                        i ->
-                                topic.partitions()
-                                        .add(
-                                                new FetchRequestData.FetchPartition()
-                                                        .setPartition(i)));
+                .forEach(i ->
+                        topic.partitions()
+                                .add(new FetchRequestData.FetchPartition().setPartition(i)));
         Frame open =
                 Frame.of(new FetchRequestData().setSessionEpoch(0).setTopics(List.of(topic)), 12);
         untilFull(
                 "fetch_sessions",
                 step ->
                         range(0, 35)
-                                .forEach(
-                                        i ->
-                                                assertThat(connections.get().call(open))
-                                                        .containsOnlyKeys(Errors.NONE)));
+                                .forEach(i ->
+                                        assertThat(connections.get().call(open))
+                                                .containsOnlyKeys(Errors.NONE)));
     }
 
     /** Members of {@link #WORKERS} take the topic's records and never acknowledge them. */
@@ -112,10 +108,8 @@ record ConsumerStoreFiller(StoreFiller filler, Predicate<String> isFull) {
         assertThat(
                         range(0, 10_000)
                                 .mapToObj(i -> fetch("idle", i, 0, Uuid.ZERO_UUID, 0))
-                                .anyMatch(
-                                        errors ->
-                                                errors.containsKey(
-                                                        Errors.SHARE_SESSION_LIMIT_REACHED)))
+                                .anyMatch(errors ->
+                                        errors.containsKey(Errors.SHARE_SESSION_LIMIT_REACHED)))
                 .isTrue();
         assertThat(isFull).accepts("share_sessions");
     }
@@ -134,12 +128,11 @@ record ConsumerStoreFiller(StoreFiller filler, Predicate<String> isFull) {
             String group, int member, int epoch, Uuid topicId, int partitionCount) {
         var topic = new ShareFetchRequestData.FetchTopic().setTopicId(topicId);
         range(0, partitionCount)
-                .forEach(
-                        i ->
-                                topic.partitions()
-                                        .add(
-                                                new ShareFetchRequestData.FetchPartition()
-                                                        .setPartitionIndex(i)));
+                .forEach(i ->
+                        topic.partitions()
+                                .add(
+                                        new ShareFetchRequestData.FetchPartition()
+                                                .setPartitionIndex(i)));
         ShareFetchRequestData request =
                 new ShareFetchRequestData()
                         .setGroupId(group)

@@ -234,11 +234,10 @@ class FullStoresIT {
         Map<String, String> usual = new TreeMap<>();
         ANSWERS.forEach((name, answers) -> usual.put(name, answers.get(0)));
         Map<String, String> received = new TreeMap<>();
-        requests.forEach(
-                (name, request) -> {
-                    awaitRequestsReleased();
-                    received.put(name, request.get());
-                });
+        requests.forEach((name, request) -> {
+            awaitRequestsReleased();
+            received.put(name, request.get());
+        });
         assertThat(received).isEqualTo(usual);
     }
 
@@ -305,20 +304,18 @@ class FullStoresIT {
     private static void sendAtOnce(Map<String, Supplier<String>> requests) {
         List<Map.Entry<String, CompletableFuture<String>>> sent = new ArrayList<>();
         for (int copy = 0; copy < COPIES; copy++) {
-            requests.forEach(
-                    (name, request) ->
-                            sent.add(
-                                    Map.entry(
-                                            name,
-                                            CompletableFuture.supplyAsync(request, NEW_THREAD)
-                                                    .exceptionally(Throwable::toString))));
+            requests.forEach((name, request) ->
+                    sent.add(
+                            Map.entry(
+                                    name,
+                                    CompletableFuture.supplyAsync(request, NEW_THREAD)
+                                            .exceptionally(Throwable::toString))));
         }
         assertThat(sent.stream().map(one -> Map.entry(one.getKey(), one.getValue().join())))
-                .allSatisfy(
-                        answer ->
-                                assertThat(answer.getValue())
-                                        .as(answer.getKey())
-                                        .isIn(ANSWERS.getOrDefault(answer.getKey(), List.of())));
+                .allSatisfy(answer ->
+                        assertThat(answer.getValue())
+                                .as(answer.getKey())
+                                .isIn(ANSWERS.getOrDefault(answer.getKey(), List.of())));
     }
 
     private void assertFullStoresAreReported() {

@@ -270,12 +270,11 @@ class HostileClientsIT {
                                                 UnsafeByteOperations.unsafeWrap(
                                                         new byte[64 * MIB])))
                         .build();
-        assertThatThrownBy(
-                        () ->
-                                LogServiceGrpc.newBlockingStub(compressing)
-                                        .withCompression("gzip")
-                                        .withDeadlineAfter(60, TimeUnit.SECONDS)
-                                        .produceOnce(zeros))
+        assertThatThrownBy(() ->
+                        LogServiceGrpc.newBlockingStub(compressing)
+                                .withCompression("gzip")
+                                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                                .produceOnce(zeros))
                 .hasMessageContaining("RESOURCE_EXHAUSTED: gRPC message exceeds maximum size");
         compressing.shutdownNow();
     }
@@ -310,11 +309,10 @@ class HostileClientsIT {
             for (int topic = 0; topic < 3_000; topic++) {
                 request.addOffsets(GroupOffset.newBuilder().setTopic(topic + name));
             }
-            assertThatThrownBy(
-                            () ->
-                                    GroupServiceGrpc.newBlockingStub(channel)
-                                            .withDeadlineAfter(60, TimeUnit.SECONDS)
-                                            .commitOffsets(request.build()))
+            assertThatThrownBy(() ->
+                            GroupServiceGrpc.newBlockingStub(channel)
+                                    .withDeadlineAfter(60, TimeUnit.SECONDS)
+                                    .commitOffsets(request.build()))
                     .hasMessageContaining("NOT_FOUND");
         }
         channel.shutdownNow();
@@ -329,11 +327,10 @@ class HostileClientsIT {
         ManagedChannel channel = channel();
         ProduceOnceRequest request = ProduceOnceRequest.newBuilder().addAllBatches(empty).build();
 
-        assertThatThrownBy(
-                        () ->
-                                LogServiceGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(60, TimeUnit.SECONDS)
-                                        .produceOnce(request))
+        assertThatThrownBy(() ->
+                        LogServiceGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                                .produceOnce(request))
                 .hasMessageContaining("Send fewer items in one request");
         channel.shutdownNow();
         bystander.awaitGoesOn("a request had two million items");

@@ -184,14 +184,13 @@ record LargestRequests(String address, ManagedChannel channel, String registry) 
                                         .setName(LARGE_TOPIC))
                         .addAllNames(names)
                         .build();
-        return grpc(
-                () -> {
-                    var unused =
-                            ConfigServiceGrpc.newBlockingStub(channel)
-                                    .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
-                                    .describeConfigs(request);
-                    return OK;
-                });
+        return grpc(() -> {
+            var unused =
+                    ConfigServiceGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
+                            .describeConfigs(request);
+            return OK;
+        });
     }
 
     private static ByteBuffer compressedBatch() {
@@ -216,11 +215,10 @@ record LargestRequests(String address, ManagedChannel channel, String registry) 
                 ProduceOnceRequest.newBuilder()
                         .addBatches(ProduceBatch.newBuilder().setTopic(topic).setPacked(packed))
                         .build();
-        return grpc(
-                () -> {
-                    ProduceResult result = log().produceOnce(request).getResults(0);
-                    return result.hasError() ? result.getError().getReason() : OK;
-                });
+        return grpc(() -> {
+            ProduceResult result = log().produceOnce(request).getResults(0);
+            return result.hasError() ? result.getError().getReason() : OK;
+        });
     }
 
     private String lookUpSchema() {

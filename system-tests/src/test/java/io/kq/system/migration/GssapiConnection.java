@@ -10,10 +10,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
-import java.util.concurrent.Callable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslClient;
@@ -124,10 +124,8 @@ final class GssapiConnection implements AutoCloseable {
 
     private Optional<AbstractResponse> response(AbstractRequest request) throws IOException {
         return receive()
-                .map(
-                        bytes ->
-                                AbstractResponse.parseResponse(
-                                        ByteBuffer.wrap(bytes), header(request)));
+                .map(bytes ->
+                        AbstractResponse.parseResponse(ByteBuffer.wrap(bytes), header(request)));
     }
 
     private static RequestHeader header(AbstractRequest request) {

@@ -178,15 +178,14 @@ class KafkaSecurityScenario {
     private static List<String> differences(Observed kafka, Observed kq) {
         List<String> differences = new ArrayList<>();
         kafka.permissions()
-                .forEach(
-                        (login, expected) -> {
-                            Map<String, String> actual = kq.permissions().get(login);
-                            if (!expected.equals(actual)) {
-                                differences.add(
-                                        "%n%s%n  Kafka: %s%n  kq:    %s"
-                                                .formatted(login, expected, actual));
-                            }
-                        });
+                .forEach((login, expected) -> {
+                    Map<String, String> actual = kq.permissions().get(login);
+                    if (!expected.equals(actual)) {
+                        differences.add(
+                                "%n%s%n  Kafka: %s%n  kq:    %s"
+                                        .formatted(login, expected, actual));
+                    }
+                });
         return differences;
     }
 
@@ -229,12 +228,10 @@ class KafkaSecurityScenario {
             Files.writeString(
                     directory.resolve("admin.properties"),
                     administrator(file).entrySet().stream()
-                            .map(
-                                    one ->
-                                            one.getKey()
-                                                    + "="
-                                                    + PropertiesFile.escape(
-                                                            one.getValue().toString()))
+                            .map(one ->
+                                    one.getKey()
+                                            + "="
+                                            + PropertiesFile.escape(one.getValue().toString()))
                             .collect(joining("\n")));
             succeed(
                     shell(),

@@ -261,15 +261,14 @@ class KerberosIT extends KerberosCases {
         Path absent = directory.resolve("absent");
         assertThatThrownBy(() -> admin(KerberosLogin.ofKeytab("alice", absent)))
                 .hasMessageContaining("absent is missing");
-        assertThatThrownBy(
-                        () ->
-                                admin(
-                                        new KerberosLogin(
-                                                "kafka",
-                                                Optional.empty(),
-                                                Optional.empty(),
-                                                true,
-                                                Optional.of(absent))))
+        assertThatThrownBy(() ->
+                        admin(
+                                new KerberosLogin(
+                                        "kafka",
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        true,
+                                        Optional.of(absent))))
                 .hasMessageContaining("Run kinit");
         kdc.create(usersKeytab, "stale");
         kdc.addNewKey(directory.resolve("newer.keytab"), "stale");

@@ -232,11 +232,10 @@ class MigrationGuideScenario {
         Map<String, String> all = new HashMap<>(Probe.permissions(external(KQ, login)));
         for (Map.Entry<String, String> leader : leaders.entrySet()) {
             Map<String, String> there = Probe.permissions(external(leader.getValue(), login));
-            all.replaceAll(
-                    (action, result) ->
-                            action.endsWith(" " + leader.getKey())
-                                    ? there.getOrDefault(action, "rejected")
-                                    : result);
+            all.replaceAll((action, result) ->
+                    action.endsWith(" " + leader.getKey())
+                            ? there.getOrDefault(action, "rejected")
+                            : result);
         }
         return all;
     }

@@ -101,11 +101,10 @@ final class Probe implements AutoCloseable {
                         Errors.COORDINATOR_LOAD_IN_PROGRESS,
                         Errors.UNKNOWN_MEMBER_ID));
         // If both apply, Kafka names the disabled deletion, and kq the missing permission.
-        errors.replaceAll(
-                error ->
-                        error == Errors.TOPIC_DELETION_DISABLED
-                                ? Errors.TOPIC_AUTHORIZATION_FAILED
-                                : error);
+        errors.replaceAll(error ->
+                error == Errors.TOPIC_DELETION_DISABLED
+                        ? Errors.TOPIC_AUTHORIZATION_FAILED
+                        : error);
         return errors.isEmpty() ? ALLOWED : errors.toString();
     }
 

@@ -119,10 +119,8 @@ record SourceFaults(Shell shell, ThreeBrokers brokers, String kqAddress) {
     private void write(int count) throws Exception {
         try (var producer = producer(1)) {
             var sent =
-                    Stream.generate(
-                                    () ->
-                                            producer.send(
-                                                    new ProducerRecord<>(MOVED.topic(), "value")))
+                    Stream.generate(() ->
+                                    producer.send(new ProducerRecord<>(MOVED.topic(), "value")))
                             .limit(count)
                             .toList();
             for (var one : sent) {

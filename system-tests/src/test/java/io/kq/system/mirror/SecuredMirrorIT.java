@@ -101,10 +101,8 @@ class SecuredMirrorIT {
         assertThat(Files.readAllLines(directory.resolve("classes")))
                 .as("of a node without mirrors")
                 .anyMatch(line -> line.contains(" io.kq.broker.Node "))
-                .noneMatch(
-                        line ->
-                                line.contains(" io.kq.mirror.")
-                                        || line.contains(" org.apache.kafka."));
+                .noneMatch(line ->
+                        line.contains(" io.kq.mirror.") || line.contains(" org.apache.kafka."));
     }
 
     private static void checkRights(User admin, User viewer) {

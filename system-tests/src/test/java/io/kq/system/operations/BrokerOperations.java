@@ -17,15 +17,14 @@ import java.util.regex.Pattern;
 record BrokerOperations(ScheduleRun run) {
 
     void loseDisk() throws IOException, GeneralSecurityException {
-        withBroker(
-                broker -> {
-                    run.load().begin("lose the disk", broker);
-                    broker.kill();
-                    FileTrees.delete(broker.dataDirectory());
-                    run.load().awaitFailover(broker);
-                    run.load().tookEffect("its data directory is deleted");
-                    broker.start();
-                });
+        withBroker(broker -> {
+            run.load().begin("lose the disk", broker);
+            broker.kill();
+            FileTrees.delete(broker.dataDirectory());
+            run.load().awaitFailover(broker);
+            run.load().tookEffect("its data directory is deleted");
+            broker.start();
+        });
     }
 
     void restoreVolume() throws IOException, GeneralSecurityException {
@@ -40,20 +39,19 @@ record BrokerOperations(ScheduleRun run) {
     void killNewTieredReplica() throws IOException, GeneralSecurityException {
         eventually("records that are only in the store", TIMEOUT, () -> localStart() > 0);
         long localStart = localStart();
-        withBroker(
-                broker -> {
-                    Matcher reset =
-                            Pattern.compile(
-                                            "change=reset partition="
-                                                    + run.load().plan().topic()
-                                                    + "-0 start=(\\d+)")
-                                    .matcher(broker.log());
-                    assertThat(reset.find()).as("the new replica skips to the local tail").isTrue();
-                    assertThat(Long.parseLong(reset.group(1)))
-                            .as("its first offset")
-                            .isGreaterThanOrEqualTo(localStart);
-                    run.nodes().kill(broker);
-                });
+        withBroker(broker -> {
+            Matcher reset =
+                    Pattern.compile(
+                                    "change=reset partition="
+                                            + run.load().plan().topic()
+                                            + "-0 start=(\\d+)")
+                            .matcher(broker.log());
+            assertThat(reset.find()).as("the new replica skips to the local tail").isTrue();
+            assertThat(Long.parseLong(reset.group(1)))
+                    .as("its first offset")
+                    .isGreaterThanOrEqualTo(localStart);
+            run.nodes().kill(broker);
+        });
     }
 
     private long localStart() {
@@ -84,11 +82,10 @@ record BrokerOperations(ScheduleRun run) {
 
     private void leadFrom(NodeProcess broker) {
         run.load()
-                .place(
-                        partition ->
-                                partition < 2
-                                        ? List.of(broker.id(), partition, 2)
-                                        : List.of(partition % Schedule.NODES, 1, broker.id()));
+                .place(partition ->
+                        partition < 2
+                                ? List.of(broker.id(), partition, 2)
+                                : List.of(partition % Schedule.NODES, 1, broker.id()));
         run.load().awaitWrites();
     }
 }

@@ -32,16 +32,15 @@ record ClientPause(ClusterUnderLoad load, Testbed testbed, ProgressWatch watch) 
             load.begin("SIGSTOP of the clients");
             producer.type(lines(1, RECORDS));
             String pids = producer.pid() + " " + ProcessHandle.current().pid();
-            watch.whileClientsArePaused(
-                    () ->
-                            Host.output(
-                                    testbed.shell(),
-                                    "kill -STOP "
-                                            + pids
-                                            + " && sleep "
-                                            + SECONDS
-                                            + "; kill -CONT "
-                                            + pids));
+            watch.whileClientsArePaused(() ->
+                    Host.output(
+                            testbed.shell(),
+                            "kill -STOP "
+                                    + pids
+                                    + " && sleep "
+                                    + SECONDS
+                                    + "; kill -CONT "
+                                    + pids));
             producer.endInput();
             int exitCode = producer.awaitEnd();
             List<Integer> stored = read();

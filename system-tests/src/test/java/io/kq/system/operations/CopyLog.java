@@ -28,10 +28,8 @@ public final class CopyLog {
         for (int id = 0; id < brokers; id++) {
             admin.listReplicas(id, topics)
                     .join()
-                    .forEach(
-                            replica ->
-                                    sizes.merge(
-                                            replica.partition(), replica.sizeBytes(), Math::max));
+                    .forEach(replica ->
+                            sizes.merge(replica.partition(), replica.sizeBytes(), Math::max));
         }
         this.replicas = describe();
     }
@@ -39,13 +37,11 @@ public final class CopyLog {
     /** Counts each replica that has appeared since the last look, also if it goes again. */
     public void look() {
         Map<TopicPartition, List<Integer>> now = describe();
-        now.forEach(
-                (partition, brokers) -> {
-                    List<Integer> before = replicas.getOrDefault(partition, List.of());
-                    copiedBytes +=
-                            size(partition)
-                                    * brokers.stream().filter(id -> !before.contains(id)).count();
-                });
+        now.forEach((partition, brokers) -> {
+            List<Integer> before = replicas.getOrDefault(partition, List.of());
+            copiedBytes +=
+                    size(partition) * brokers.stream().filter(id -> !before.contains(id)).count();
+        });
         replicas = now;
     }
 
@@ -56,23 +52,18 @@ public final class CopyLog {
     /** What the brokers from {@code first} to {@code last} hold. */
     public long bytesOn(int first, int last) {
         return replicas.entrySet().stream()
-                .mapToLong(
-                        partition ->
-                                size(partition.getKey())
-                                        * partition.getValue().stream()
-                                                .filter(id -> id >= first && id <= last)
-                                                .count())
+                .mapToLong(partition ->
+                        size(partition.getKey())
+                                * partition.getValue().stream()
+                                        .filter(id -> id >= first && id <= last)
+                                        .count())
                 .sum();
     }
 
     public List<Integer> replicaCounts(int brokers) {
         return IntStream.range(0, brokers)
-                .mapToObj(
-                        id ->
-                                (int)
-                                        replicas.values().stream()
-                                                .filter(ids -> ids.contains(id))
-                                                .count())
+                .mapToObj(id ->
+                        (int) replicas.values().stream().filter(ids -> ids.contains(id)).count())
                 .toList();
     }
 

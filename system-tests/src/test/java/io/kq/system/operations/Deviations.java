@@ -37,11 +37,9 @@ final class Deviations {
     void addConfigs(KqAdmin admin, ConfigResource resource) {
         String configs =
                 admin.describeConfigs(resource).join().stream()
-                        .filter(
-                                config ->
-                                        config.source() == ConfigDescription.Source.TOPIC
-                                                || config.source()
-                                                        == ConfigDescription.Source.GROUP)
+                        .filter(config ->
+                                config.source() == ConfigDescription.Source.TOPIC
+                                        || config.source() == ConfigDescription.Source.GROUP)
                         .map(config -> config.name() + "=" + config.value())
                         .collect(Collectors.joining(" "));
         if (!configs.isEmpty()) {

@@ -121,10 +121,8 @@ record Firewall(Shell shell) {
 
     static List<String> ports(List<NodeProcess> nodes, String... listeners) {
         return nodes.stream()
-                .flatMap(
-                        node ->
-                                Stream.of(listeners)
-                                        .map(key -> Objects.requireNonNull(node.setting(key))))
+                .flatMap(node ->
+                        Stream.of(listeners).map(key -> Objects.requireNonNull(node.setting(key))))
                 .map(address -> address.substring(address.indexOf(':') + 1))
                 .toList();
     }

@@ -72,10 +72,8 @@ record KerberosOperations(ClusterUnderLoad load, KerberosRealm realm, KerberosLo
                 TIMEOUT,
                 () ->
                         clients.counters().entrySet().stream()
-                                .allMatch(
-                                        now ->
-                                                now.getValue()
-                                                        > before.getOrDefault(now.getKey(), 0L)));
+                                .allMatch(now ->
+                                        now.getValue() > before.getOrDefault(now.getKey(), 0L)));
         realm.kdc().start();
         logInOverGrpc();
         load.tookEffect("a new login failed, and clients with tickets connected and wrote");

@@ -144,15 +144,14 @@ final class MirrorOperations implements AutoCloseable {
         CompletableFuture<Void> killed = new CompletableFuture<>();
         AtomicInteger count = new AtomicInteger();
         CompletableFuture<Void> traffic =
-                CompletableFuture.runAsync(
-                        () ->
-                                eventually(
-                                        "the kills are over",
-                                        TIMEOUT,
-                                        () -> {
-                                            transact(count.incrementAndGet() % 3 != 0);
-                                            return killed.isDone();
-                                        }));
+                CompletableFuture.runAsync(() ->
+                        eventually(
+                                "the kills are over",
+                                TIMEOUT,
+                                () -> {
+                                    transact(count.incrementAndGet() % 3 != 0);
+                                    return killed.isDone();
+                                }));
         try {
             awaitMoreRecords();
             victim.kill();
@@ -314,10 +313,9 @@ final class MirrorOperations implements AutoCloseable {
 
     private static List<TopicPartition> partitions() {
         return Stream.of(PROMOTED, FAILED_OVER)
-                .flatMap(
-                        topic ->
-                                IntStream.range(0, Schedule.NODES)
-                                        .mapToObj(index -> new TopicPartition(topic, index)))
+                .flatMap(topic ->
+                        IntStream.range(0, Schedule.NODES)
+                                .mapToObj(index -> new TopicPartition(topic, index)))
                 .toList();
     }
 

@@ -114,18 +114,12 @@ final class RecordDeletions {
 
     /** Every acknowledged deletion so far holds, and no deletion took more than it was asked to. */
     void check() {
-        acknowledged.forEach(
-                (partition, done) -> {
-                    List<String> left = readAll(partition);
-                    assertThat(left)
-                            .as(
-                                    "%s, whose deletion was %s",
-                                    partition, done ? "acknowledged" : "refused")
-                            .isIn(
-                                    done
-                                            ? List.of(values(DELETED))
-                                            : List.of(values(DELETED), values(0)));
-                });
+        acknowledged.forEach((partition, done) -> {
+            List<String> left = readAll(partition);
+            assertThat(left)
+                    .as("%s, whose deletion was %s", partition, done ? "acknowledged" : "refused")
+                    .isIn(done ? List.of(values(DELETED)) : List.of(values(DELETED), values(0)));
+        });
     }
 
     private List<String> readAll(TopicPartition partition) {

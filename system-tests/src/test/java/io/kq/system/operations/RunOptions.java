@@ -72,11 +72,10 @@ record RunOptions(Schedule schedule, Optional<Path> distribution) {
 
     private static List<Feature> compatible(Schedule base, List<Operation> operations) {
         return base.features().stream()
-                .filter(
-                        feature ->
-                                !feature.needsRoot()
-                                        && operations.stream()
-                                                .noneMatch(one -> one.excludes().contains(feature)))
+                .filter(feature ->
+                        !feature.needsRoot()
+                                && operations.stream()
+                                        .noneMatch(one -> one.excludes().contains(feature)))
                 .toList();
     }
 }

@@ -68,11 +68,10 @@ record Schedule(
     private static Optional<String> conflict(Set<Feature> features, List<Operation> operations) {
         Set<Feature> all = completed(features, operations);
         return operations.stream()
-                .flatMap(
-                        one ->
-                                all.stream()
-                                        .filter(one.excludes()::contains)
-                                        .map(feature -> one + " cannot run with " + feature))
+                .flatMap(one ->
+                        all.stream()
+                                .filter(one.excludes()::contains)
+                                .map(feature -> one + " cannot run with " + feature))
                 .findFirst();
     }
 
@@ -247,10 +246,8 @@ record Schedule(
         return choices.stream()
                 .filter(choice -> choice.toString().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "'" + name + "' is not one of " + choices));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("'" + name + "' is not one of " + choices));
     }
 
     /** Each step begins with these replicas, so a node leads the partition with its own number. */

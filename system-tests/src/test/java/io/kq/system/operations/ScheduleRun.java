@@ -153,11 +153,10 @@ final class ScheduleRun {
 
     /** Returns the worst exit code. */
     static int print(Map<String, Verdict> verdicts) {
-        verdicts.forEach(
-                (name, verdict) -> {
-                    System.out.println("-- " + name);
-                    verdict.print(System.out);
-                });
+        verdicts.forEach((name, verdict) -> {
+            System.out.println("-- " + name);
+            verdict.print(System.out);
+        });
         return verdicts.values().stream()
                 .mapToInt(Verdict::exitCode)
                 .filter(code -> code != 0)

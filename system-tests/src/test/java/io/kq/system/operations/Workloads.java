@@ -256,10 +256,8 @@ final class Workloads implements AutoCloseable {
         }
         topics.forEach(topic -> deviations.addConfigs(load.admin(), ConfigResource.topic(topic)));
         shareGroups(schedule)
-                .forEach(
-                        group ->
-                                deviations.addConfigs(
-                                        load.admin(), ConfigResource.group(group.id())));
+                .forEach(group ->
+                        deviations.addConfigs(load.admin(), ConfigResource.group(group.id())));
     }
 
     /** The verdicts by name, once the nodes have stopped. */
@@ -269,10 +267,9 @@ final class Workloads implements AutoCloseable {
             verdicts.putAll(watch.check());
         }
         if (Host.favoursStarts()) {
-            verdicts.replaceAll(
-                    (name, progress) ->
-                            progress.inconclusive(
-                                    "a run with FAVOUR_STARTS is no evidence of recovery (L1)"));
+            verdicts.replaceAll((name, progress) ->
+                    progress.inconclusive(
+                            "a run with FAVOUR_STARTS is no evidence of recovery (L1)"));
         }
         verdicts.put("grpc", load.verdict());
         for (Companion companion : companions) {
@@ -294,12 +291,11 @@ final class Workloads implements AutoCloseable {
                     "The feature ordered-queue needs the feature queues.");
         }
         return Stream.of(ShareGroup.values())
-                .filter(
-                        group ->
-                                schedule.has(
-                                        group == ShareGroup.ORDERED
-                                                ? Feature.ORDERED_QUEUE
-                                                : Feature.QUEUES))
+                .filter(group ->
+                        schedule.has(
+                                group == ShareGroup.ORDERED
+                                        ? Feature.ORDERED_QUEUE
+                                        : Feature.QUEUES))
                 .toList();
     }
 }

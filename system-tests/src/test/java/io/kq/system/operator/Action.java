@@ -25,10 +25,9 @@ enum Action {
         return Arrays.stream(values())
                 .filter(action -> action.toString().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "'" + name + "' is not one of " + Arrays.asList(values())));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "'" + name + "' is not one of " + Arrays.asList(values())));
     }
 
     @Override

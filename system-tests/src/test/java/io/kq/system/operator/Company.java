@@ -110,10 +110,8 @@ final class Company implements AutoCloseable {
         producers.put(site, new Producers(site, ledger));
         // After a restore, the manual has the local state deleted.
         counterOn(site)
-                .ifPresent(
-                        one ->
-                                one.startInstance(
-                                        site.directory.resolve("state-" + counterStarts++)));
+                .ifPresent(one ->
+                        one.startInstance(site.directory.resolve("state-" + counterStarts++)));
         if (site.equals(home)) {
             startConsumers();
         }

@@ -65,9 +65,8 @@ final class Coverage {
         StringBuilder table = new StringBuilder();
         for (Action first : ACTIONS) {
             table.append(String.format(Locale.ROOT, "%-16s", first));
-            ACTIONS.forEach(
-                    second ->
-                            table.append(covered.contains(new Pair(first, second)) ? " x" : " ."));
+            ACTIONS.forEach(second ->
+                    table.append(covered.contains(new Pair(first, second)) ? " x" : " ."));
             table.append('\n');
         }
         return table + "" + covered.size() + " of " + ACTIONS.size() * ACTIONS.size() + " pairs";

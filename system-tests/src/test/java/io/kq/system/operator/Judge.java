@@ -63,21 +63,17 @@ record Judge(Company company) {
      */
     void checkCounter() {
         company.counterOn(company.sites().get(0))
-                .ifPresent(
-                        counter -> {
-                            Set<String> input = counter.inputValues();
-                            boolean exact = !company.counterMayRepeat();
-                            await(
-                                    TIMEOUT,
-                                    () ->
-                                            exact
-                                                    ? counter.violations(input)
-                                                    : counter.skipped(input));
-                            Transcript.print(
-                                    "the Streams application has processed "
-                                            + input.size()
-                                            + (exact ? " records once" : " records"));
-                        });
+                .ifPresent(counter -> {
+                    Set<String> input = counter.inputValues();
+                    boolean exact = !company.counterMayRepeat();
+                    await(
+                            TIMEOUT,
+                            () -> exact ? counter.violations(input) : counter.skipped(input));
+                    Transcript.print(
+                            "the Streams application has processed "
+                                    + input.size()
+                                    + (exact ? " records once" : " records"));
+                });
     }
 
     void checkRecords(Site site) {
@@ -89,12 +85,11 @@ record Judge(Company company) {
                 .filter(letter -> ledger.processed.add(letter.value()))
                 .forEach(letter -> site.model.topic(Kind.DEAD_LETTER_TOPIC).add(letter));
         List<String> violations = new ArrayList<>();
-        read.forEach(
-                (name, records) -> {
-                    site.model.topic(name).saw(records.stream().map(Written::value).toList());
-                    violations(name, model.topic(name), records)
-                            .forEach(one -> violations.add(site + ", " + name + ": " + one));
-                });
+        read.forEach((name, records) -> {
+            site.model.topic(name).saw(records.stream().map(Written::value).toList());
+            violations(name, model.topic(name), records)
+                    .forEach(one -> violations.add(site + ", " + name + ": " + one));
+        });
         fail(violations);
     }
 
@@ -145,21 +140,14 @@ record Judge(Company company) {
     private static void checkAccess(
             Site site, String login, Map<UserAndTopic, Set<String>> access) {
         List<String> violations = new ArrayList<>();
-        access.forEach(
-                (key, found) -> {
-                    Set<String> expected = site.model.access.putIfAbsent(key, found);
-                    if (expected != null && !expected.equals(found)) {
-                        violations.add(
-                                "%s, %s: the access of %s with a %s has changed from %s to %s"
-                                        .formatted(
-                                                site,
-                                                key.topic(),
-                                                key.user(),
-                                                login,
-                                                expected,
-                                                found));
-                    }
-                });
+        access.forEach((key, found) -> {
+            Set<String> expected = site.model.access.putIfAbsent(key, found);
+            if (expected != null && !expected.equals(found)) {
+                violations.add(
+                        "%s, %s: the access of %s with a %s has changed from %s to %s"
+                                .formatted(site, key.topic(), key.user(), login, expected, found));
+            }
+        });
         fail(violations);
     }
 

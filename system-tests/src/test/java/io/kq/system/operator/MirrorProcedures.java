@@ -180,15 +180,14 @@ record MirrorProcedures(Company company) {
             source.model.access.keySet().removeIf(key -> Kind.of(key.topic()) != Kind.LOCAL);
         }
         cutOver(moved);
-        moved.access.forEach(
-                (UserAndTopic key, Set<String> operations) -> {
-                    boolean named =
-                            accepted.contains("access:User:" + key.user())
-                                    || accepted.contains("access:User:*");
-                    if (!named && Kind.of(key.topic()) != Kind.LOCAL) {
-                        company.home().model.access.put(key, operations);
-                    }
-                });
+        moved.access.forEach((UserAndTopic key, Set<String> operations) -> {
+            boolean named =
+                    accepted.contains("access:User:" + key.user())
+                            || accepted.contains("access:User:*");
+            if (!named && Kind.of(key.topic()) != Kind.LOCAL) {
+                company.home().model.access.put(key, operations);
+            }
+        });
     }
 
     /** The last round of writes is within the lag, so the new home need not have it. */

@@ -53,10 +53,8 @@ final class Model {
         Model snapshot = new Model();
         topics.forEach((name, contents) -> snapshot.topics.put(name, contents.snapshot()));
         snapshot.readOnly.addAll(readOnly);
-        deleted.forEach(
-                one ->
-                        snapshot.deleted.add(
-                                new Deleted(one.name(), one.id(), one.contents().snapshot())));
+        deleted.forEach(one ->
+                snapshot.deleted.add(new Deleted(one.name(), one.id(), one.contents().snapshot())));
         snapshot.elsewhere.addAll(elsewhere);
         snapshot.access.putAll(access);
         snapshot.acls.addAll(acls);

@@ -131,9 +131,8 @@ final class Observer implements AutoCloseable {
         Map<UserAndTopic, Set<String>> access = new HashMap<>();
         admin.describeTopics(topics, new DescribeTopicsOptions().includeAuthorizedOperations(true))
                 .topicNameValues()
-                .forEach(
-                        (topic, described) ->
-                                access.put(new UserAndTopic(user, topic), operations(described)));
+                .forEach((topic, described) ->
+                        access.put(new UserAndTopic(user, topic), operations(described)));
         return access;
     }
 

@@ -92,13 +92,12 @@ final class Past {
 
     /** Whoever has gone back in time does not return to the abandoned future. */
     void retake(Site site) {
-        marks.replaceAll(
-                mark -> {
-                    if (!mark.site().equals(site)) {
-                        return mark;
-                    }
-                    return mark.isPoint() ? awaitPoint(site) : takeSnapshots(site);
-                });
+        marks.replaceAll(mark -> {
+            if (!mark.site().equals(site)) {
+                return mark;
+            }
+            return mark.isPoint() ? awaitPoint(site) : takeSnapshots(site);
+        });
     }
 
     private Mark awaitPoint(Site site) {

@@ -85,22 +85,20 @@ record Purges(Company company, Past past, TopicProcedures topics) {
     private static void release(
             Model model, Set<String> values, BiPredicate<String, Contents> named) {
         model.purgedSince = true;
-        model.forEachLiveOrDeleted(
-                (topic, contents) -> {
-                    if (named.test(topic, contents)) {
-                        contents.release(record -> values.contains(record.value()));
-                    }
-                });
+        model.forEachLiveOrDeleted((topic, contents) -> {
+            if (named.test(topic, contents)) {
+                contents.release(record -> values.contains(record.value()));
+            }
+        });
     }
 
     private static void purge(
             Model model, Set<String> values, BiPredicate<String, Contents> named) {
-        model.forEachLiveOrDeleted(
-                (topic, contents) -> {
-                    if (named.test(topic, contents)) {
-                        contents.purge(values);
-                    }
-                });
+        model.forEachLiveOrDeleted((topic, contents) -> {
+            if (named.test(topic, contents)) {
+                contents.purge(values);
+            }
+        });
     }
 
     /** Searches the bucket for those of the values that no other topic has a right to keep. */

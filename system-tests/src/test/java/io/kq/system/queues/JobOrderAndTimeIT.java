@@ -179,11 +179,10 @@ class JobOrderAndTimeIT {
             assertThat(queue.total(Partition::redeliveries)).isLessThan(100);
         }
         assertThat(admin.shareGroups().listDeadLetters("poison", false, 10, "").join().letters())
-                .map(
-                        letter ->
-                                "job-"
-                                        + (3 * letter.source().offset()
-                                                + letter.source().partition().partition()))
+                .map(letter ->
+                        "job-"
+                                + (3 * letter.source().offset()
+                                        + letter.source().partition().partition()))
                 .containsExactlyInAnyOrderElementsOf(poison);
     }
 
@@ -298,10 +297,9 @@ class JobOrderAndTimeIT {
         send(
                 queue,
                 IntStream.range(0, 200)
-                        .mapToObj(
-                                i ->
-                                        job(queue, "key-" + i % 10, "")
-                                                .deliverAt(i == 150 ? due : Instant.EPOCH)));
+                        .mapToObj(i ->
+                                job(queue, "key-" + i % 10, "")
+                                        .deliverAt(i == 150 ? due : Instant.EPOCH)));
         List<ConsumerRecord<String, String>> runs = new ArrayList<>();
         var worker = kafkaWorker(queue);
         try {

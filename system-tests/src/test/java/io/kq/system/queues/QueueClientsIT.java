@@ -131,11 +131,9 @@ class QueueClientsIT {
         assertThat(BackupFile.read(file).groups())
                 .filteredOn(group -> group.id().equals("saved"))
                 .singleElement()
-                .satisfies(
-                        group ->
-                                assertThat(group.shareOffsets().orElseThrow().values())
-                                        .containsExactly(
-                                                new ShareOffset(3, ShareOffset.NEW_EPOCH)));
+                .satisfies(group ->
+                        assertThat(group.shareOffsets().orElseThrow().values())
+                                .containsExactly(new ShareOffset(3, ShareOffset.NEW_EPOCH)));
     }
 
     @Test
@@ -219,11 +217,10 @@ class QueueClientsIT {
                         ErrorCode.INVALID_RECORD_STATE,
                         request.clone().setPartition(3).addAcknowledgements(accept).build(),
                         ErrorCode.PARTITION_NOT_FOUND)
-                .forEach(
-                        (bad, code) ->
-                                assertThat(rejection(() -> stub.acknowledge(bad)).code())
-                                        .as(bad.toString())
-                                        .isEqualTo(code));
+                .forEach((bad, code) ->
+                        assertThat(rejection(() -> stub.acknowledge(bad)).code())
+                                .as(bad.toString())
+                                .isEqualTo(code));
     }
 
     private static RejectedException rejection(Runnable call) {

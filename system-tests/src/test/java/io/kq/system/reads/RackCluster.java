@@ -57,11 +57,10 @@ final class RackCluster implements AutoCloseable {
         admin = KqAdmin.open(ClientConfig.of(nodes.bootstrap()));
         channels =
                 nodes.nodes().stream()
-                        .map(
-                                node ->
-                                        NettyChannelBuilder.forTarget(node.address())
-                                                .usePlaintext()
-                                                .build())
+                        .map(node ->
+                                NettyChannelBuilder.forTarget(node.address())
+                                        .usePlaintext()
+                                        .build())
                         .toList();
     }
 

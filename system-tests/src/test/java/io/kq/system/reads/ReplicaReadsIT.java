@@ -260,10 +260,8 @@ class ReplicaReadsIT {
                 "node 0 has left",
                 () ->
                         IntStream.range(0, 3)
-                                .allMatch(
-                                        index ->
-                                                cluster.partition("last", index).isr().size()
-                                                        == 2));
+                                .allMatch(index ->
+                                        cluster.partition("last", index).isr().size() == 2));
         try (var producer = cluster.producer(Map.of("acks", "1", "enable.idempotence", "false"))) {
             for (int partition = 0; partition < 3; partition++) {
                 String value = "new" + partition;

@@ -26,15 +26,14 @@ public class ReleasedApiTest {
                         Path.of("src/test/resources/release/api-" + release + ".txt.gz"));
         assertThat(api).containsKeys("io.kq.client.KqProducer", "io.kq.v1.LogServiceGrpc");
         List<String> breaks = new ArrayList<>();
-        api.forEach(
-                (name, released) -> {
-                    try {
-                        ApiSignatures.breaks(released, ApiSignatures.load(name))
-                                .forEach(how -> breaks.add(name + ": " + how));
-                    } catch (ClassNotFoundException e) {
-                        breaks.add(name + ": removed");
-                    }
-                });
+        api.forEach((name, released) -> {
+            try {
+                ApiSignatures.breaks(released, ApiSignatures.load(name))
+                        .forEach(how -> breaks.add(name + ": " + how));
+            } catch (ClassNotFoundException e) {
+                breaks.add(name + ": removed");
+            }
+        });
         assertThat(breaks).isEmpty();
     }
 

@@ -55,11 +55,9 @@ class ReleasedDataIT {
 
     static Stream<Arguments> states() {
         return releases()
-                .flatMap(
-                        release ->
-                                Stream.of(
-                                        Arguments.of(release, "stopped"),
-                                        Arguments.of(release, "killed")));
+                .flatMap(release ->
+                        Stream.of(
+                                Arguments.of(release, "stopped"), Arguments.of(release, "killed")));
     }
 
     @BeforeEach

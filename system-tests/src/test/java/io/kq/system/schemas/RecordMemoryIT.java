@@ -134,16 +134,10 @@ class RecordMemoryIT {
         int id = createValidated("objects", "{'items':{'properties':{'a':{'type':'integer'}}}}");
         List<CompletableFuture<Error>> results =
                 Stream.of(12_000_000, 40_000_000, 12_000_000)
-                        .map(
-                                bytes ->
-                                        batch(
-                                                id,
-                                                array("{\"a\":1}", bytes / 8),
-                                                CompressionCodec.ZSTD))
-                        .map(
-                                batch ->
-                                        CompletableFuture.supplyAsync(
-                                                () -> produce("objects", batch)))
+                        .map(bytes ->
+                                batch(id, array("{\"a\":1}", bytes / 8), CompressionCodec.ZSTD))
+                        .map(batch ->
+                                CompletableFuture.supplyAsync(() -> produce("objects", batch)))
                         .toList();
         assertThat(results).allSatisfy(result -> assertThat(result.join().getMessage()).isEmpty());
     }

@@ -31,11 +31,10 @@ class RegistryTlsIT {
                 SslContextBuilder.forClient()
                         .sslProvider(SslProvider.JDK)
                         .trustManager(directory.resolve("own/ca.pem").toFile());
-        identity.ifPresent(
-                authority ->
-                        tls.keyManager(
-                                directory.resolve(authority + "/client-alice.pem").toFile(),
-                                directory.resolve(authority + "/client-alice.key").toFile()));
+        identity.ifPresent(authority ->
+                tls.keyManager(
+                        directory.resolve(authority + "/client-alice.pem").toFile(),
+                        directory.resolve(authority + "/client-alice.key").toFile()));
         HttpClient client =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
@@ -54,12 +53,11 @@ class RegistryTlsIT {
     @Test
     void onlyACertificateOfItsAuthorityAdmitsAClient() throws IOException, InterruptedException {
         List.of("own", "other")
-                .forEach(
-                        name ->
-                                new Kq("127.0.0.1:1")
-                                        .ok(
-                                                "certs dev --nodes 1 --client alice --dir "
-                                                        + directory.resolve(name)));
+                .forEach(name ->
+                        new Kq("127.0.0.1:1")
+                                .ok(
+                                        "certs dev --nodes 1 --client alice --dir "
+                                                + directory.resolve(name)));
         Path own = directory.resolve("own");
         int port = FreePorts.next();
         try (EmbeddedKq node =

@@ -134,14 +134,13 @@ class SchemaClusterIT {
         try (KqAdmin admin = open(shared.bootstrap())) {
             List<CompletableFuture<Void>> clients =
                     shared.nodes().stream()
-                            .map(
-                                    node ->
-                                            CompletableFuture.runAsync(
-                                                    () -> registerUntilStopped(node),
-                                                    task ->
-                                                            Threads.named("registrar")
-                                                                    .newThread(task)
-                                                                    .start()))
+                            .map(node ->
+                                    CompletableFuture.runAsync(
+                                            () -> registerUntilStopped(node),
+                                            task ->
+                                                    Threads.named("registrar")
+                                                            .newThread(task)
+                                                            .start()))
                             .toList();
             try {
                 awaitProgress(clients);
@@ -163,9 +162,8 @@ class SchemaClusterIT {
             assertThat(acknowledged.values()).doesNotHaveDuplicates();
             for (NodeProcess node : shared.nodes()) {
                 try (KqAdmin one = open(node.address())) {
-                    acknowledged.forEach(
-                            (id, schema) ->
-                                    assertThat(one.schemas().schema(id).join()).isEqualTo(schema));
+                    acknowledged.forEach((id, schema) ->
+                            assertThat(one.schemas().schema(id).join()).isEqualTo(schema));
                 }
             }
         }

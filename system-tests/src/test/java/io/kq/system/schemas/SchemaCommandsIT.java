@@ -176,11 +176,8 @@ class SchemaCommandsIT {
         Schema second = new Schema.Parser().parse(ORDER.formatted(NOTE).replace('\'', '"'));
         GenericRecord order = new GenericRecordBuilder(first).set("id", 7).build();
         Serdes serdes = Serdes.of(admin.schemas());
-        assertThatThrownBy(
-                        () ->
-                                serdes.withoutRegistering()
-                                        .avroSerializer()
-                                        .serialize("serde", order))
+        assertThatThrownBy(() ->
+                        serdes.withoutRegistering().avroSerializer().serialize("serde", order))
                 .hasMessageContaining("serde-value");
         byte[] bytes = serdes.avroSerializer().serialize("serde", order);
         assertThat(bytes).hasSize(6).startsWith(0).endsWith(14);
@@ -192,10 +189,8 @@ class SchemaCommandsIT {
                 .hasToString("none");
         assertThatThrownBy(() -> serdes.protobufDeserializer().deserialize(bytes))
                 .hasMessageContaining("of type AVRO");
-        assertThatThrownBy(
-                        () ->
-                                serdes.avroSerializer()
-                                        .serialize("serde", new GenericData.Record(first)))
+        assertThatThrownBy(() ->
+                        serdes.avroSerializer().serialize("serde", new GenericData.Record(first)))
                 .isInstanceOf(RejectedException.class);
     }
 
@@ -216,10 +211,8 @@ class SchemaCommandsIT {
         assertThat(serdes.protobufDeserializer().deserialize(bytes).toByteString())
                 .isEqualTo(message.toByteString());
         assertThat(serdes.jsonDeserializer().deserialize(bytes)).contains("\"reason\":\"why\"");
-        assertThatThrownBy(
-                        () ->
-                                serdes.protobufDeserializer(GetSchemaResponse.parser())
-                                        .deserialize(bytes))
+        assertThatThrownBy(() ->
+                        serdes.protobufDeserializer(GetSchemaResponse.parser()).deserialize(bytes))
                 .hasMessageContaining("kq.v1.ProduceResult");
     }
 
@@ -255,10 +248,9 @@ class SchemaCommandsIT {
         kq.ok("schemas config --subject a-outer --compatibility full");
         List<RegistryRecord> source =
                 admin.schemas().export().join().stream()
-                        .filter(
-                                record ->
-                                        !(record instanceof RegistryRecord.ConfigRecord config)
-                                                || config.config().hasRules())
+                        .filter(record ->
+                                !(record instanceof RegistryRecord.ConfigRecord config)
+                                        || config.config().hasRules())
                         .toList();
         Path backup = directory.resolve("backup");
         String command = "schemas import --from " + node.schemaRegistryUrl();

@@ -93,11 +93,10 @@ final class ExpectedText {
             left.stream()
                     .filter(expected::matches)
                     .findFirst()
-                    .ifPresent(
-                            actual -> {
-                                left.remove(actual);
-                                sorted.add(expected.written());
-                            });
+                    .ifPresent(actual -> {
+                        left.remove(actual);
+                        sorted.add(expected.written());
+                    });
         }
         left.forEach(actual -> sorted.add(shown(null, actual)));
         return sorted;

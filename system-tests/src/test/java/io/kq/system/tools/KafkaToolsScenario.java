@@ -79,15 +79,13 @@ class KafkaToolsScenario {
     @TestFactory
     Stream<DynamicTest> eachLineHasKafkasOutputAndExitStatus() {
         return lines.stream()
-                .map(
-                        line ->
-                                dynamicTest(
-                                        line.text(),
-                                        () -> {
-                                            prepareFor(line);
-                                            assertTimeoutPreemptively(
-                                                    LINE_TIMEOUT, () -> compare(line));
-                                        }));
+                .map(line ->
+                        dynamicTest(
+                                line.text(),
+                                () -> {
+                                    prepareFor(line);
+                                    assertTimeoutPreemptively(LINE_TIMEOUT, () -> compare(line));
+                                }));
     }
 
     /**
@@ -126,11 +124,8 @@ class KafkaToolsScenario {
     @TestFactory
     Stream<DynamicTest> eachOptionOfKafkasHelpIsComparedOrRefusedByName() {
         return ApacheTools.names().stream()
-                .map(
-                        tool ->
-                                dynamicTest(
-                                        tool,
-                                        () -> assertThat(unhandled(List.of(tool))).isEmpty()));
+                .map(tool ->
+                        dynamicTest(tool, () -> assertThat(unhandled(List.of(tool))).isEmpty()));
     }
 
     /**

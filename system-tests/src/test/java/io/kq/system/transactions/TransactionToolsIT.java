@@ -118,10 +118,8 @@ class TransactionToolsIT {
 
     private static void assertRejected(ErrorCode code, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .satisfies(
-                        error ->
-                                assertThat(RejectionCodec.fromThrowable(error).code())
-                                        .isEqualTo(code));
+                .satisfies(error ->
+                        assertThat(RejectionCodec.fromThrowable(error).code()).isEqualTo(code));
     }
 
     @Test

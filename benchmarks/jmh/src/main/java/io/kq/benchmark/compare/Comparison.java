@@ -170,11 +170,10 @@ public final class Comparison {
             List<String> names = workloads.stream().map(Workload::name).toList();
             throw new IllegalArgumentException("--rows matches none of " + names + ".");
         }
-        selected.removeIf(
-                workload ->
-                        options.resume()
-                                && isComplete(workload, stored)
-                                && options.validity().isComparable(stored, workload.name()));
+        selected.removeIf(workload ->
+                options.resume()
+                        && isComplete(workload, stored)
+                        && options.validity().isComparable(stored, workload.name()));
         if (!Network.canDelay() && selected.removeIf(one -> !options.roundTrip(one).isZero())) {
             String reason = "Workloads with a delay need root, ip, iptables and python3.";
             if (selected.isEmpty()) {

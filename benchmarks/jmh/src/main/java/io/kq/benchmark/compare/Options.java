@@ -200,10 +200,9 @@ final class Options {
     boolean storesSamples() {
         boolean proper =
                 publication
-                        .map(
-                                one ->
-                                        kqOnly != one.table().besideKafka()
-                                                && roundLength().toSeconds() >= one.seconds())
+                        .map(one ->
+                                kqOnly != one.table().besideKafka()
+                                        && roundLength().toSeconds() >= one.seconds())
                         .orElse(!kqOnly && otherWorkloads.isEmpty());
         return !quick
                 && proper

@@ -156,13 +156,8 @@ final class WorkloadRun {
         if (!figures.isEmpty()) {
             String text =
                     figures.entrySet().stream()
-                            .map(
-                                    f ->
-                                            String.format(
-                                                    Locale.ROOT,
-                                                    "%s=%.2f",
-                                                    f.getKey(),
-                                                    f.getValue()))
+                            .map(f ->
+                                    String.format(Locale.ROOT, "%s=%.2f", f.getKey(), f.getValue()))
                             .collect(Collectors.joining(" "));
             say(contender, (number == 0 ? "warm-up" : "round " + number) + ": " + text);
             if (number == 0) {

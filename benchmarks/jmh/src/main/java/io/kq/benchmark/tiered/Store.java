@@ -84,12 +84,11 @@ final class Store {
         }
         return LISTED.matcher(listing)
                 .results()
-                .map(
-                        found ->
-                                new RecordObject(
-                                        found.group(1),
-                                        TierKeys.baseOffsetOf(found.group(2)).orElseThrow(),
-                                        Long.parseLong(found.group(3))))
+                .map(found ->
+                        new RecordObject(
+                                found.group(1),
+                                TierKeys.baseOffsetOf(found.group(2)).orElseThrow(),
+                                Long.parseLong(found.group(3))))
                 .sorted(Comparator.comparingLong(RecordObject::baseOffset))
                 .toList();
     }

@@ -65,11 +65,10 @@ public final class TieredBenchmark {
     public static void main(String[] args) throws InterruptedException {
         List<String> options = List.of(args).subList(3, args.length);
         FutureTask<Boolean> run =
-                new FutureTask<>(
-                        () -> {
-                            run(Path.of(args[0]), Path.of(args[1]), args[2], options);
-                            return true;
-                        });
+                new FutureTask<>(() -> {
+                    run(Path.of(args[0]), Path.of(args[1]), args[2], options);
+                    return true;
+                });
         Thread thread = new Thread(run, "run");
         thread.start();
         int status = 1;

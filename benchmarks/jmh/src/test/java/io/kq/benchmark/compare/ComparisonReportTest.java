@@ -118,11 +118,8 @@ class ComparisonReportTest {
 
         assertThat(report.files().values())
                 .hasSize(3)
-                .allSatisfy(
-                        page ->
-                                assertThat(page)
-                                        .contains("Rate")
-                                        .doesNotContainIgnoringCase("delay"));
+                .allSatisfy(page ->
+                        assertThat(page).contains("Rate").doesNotContainIgnoringCase("delay"));
         assertThat(report.explain())
                 .contains("Not valid: delay on Kafka: not steady after the warm-up.");
     }
@@ -149,16 +146,15 @@ class ComparisonReportTest {
             Results stored = new Results();
             Map<String, List<Sample>> byWorkload =
                     suite.rows().stream()
-                            .flatMap(
-                                    row ->
-                                            Stream.of(
-                                                    rounds(
-                                                            row,
-                                                            KQ,
-                                                            row.workload().equals("offered-96000")
-                                                                    ? 11
-                                                                    : 9),
-                                                    rounds(row, REFERENCE, 12)))
+                            .flatMap(row ->
+                                    Stream.of(
+                                            rounds(
+                                                    row,
+                                                    KQ,
+                                                    row.workload().equals("offered-96000")
+                                                            ? 11
+                                                            : 9),
+                                            rounds(row, REFERENCE, 12)))
                             .flatMap(List::stream)
                             .collect(Collectors.groupingBy(Sample::workload));
             byWorkload.forEach((name, samples) -> stored.replace(name, "Conditions.", samples));

@@ -63,13 +63,12 @@ public record BrokerRoles(
                 eligible.add(id);
                 if (broker.stateSinceMillis() > settledUntil) {
                     settling =
-                            settling.or(
-                                    () ->
-                                            Optional.of(
-                                                    "broker "
-                                                            + id
-                                                            + " started less than"
-                                                            + " balancer.settle.time ago"));
+                            settling.or(() ->
+                                    Optional.of(
+                                            "broker "
+                                                    + id
+                                                    + " started less than"
+                                                    + " balancer.settle.time ago"));
                 }
             }
         }

@@ -28,12 +28,10 @@ public record ClusterUsage(Map<Integer, BrokerUsage> brokers, boolean hasSizes) 
     public boolean resembles(ClusterUsage earlier) {
         return brokers.keySet().equals(earlier.brokers.keySet())
                 && brokers.entrySet().stream()
-                        .allMatch(
-                                now ->
-                                        isClose(
-                                                now.getValue(),
-                                                Objects.requireNonNull(
-                                                        earlier.brokers.get(now.getKey()))));
+                        .allMatch(now ->
+                                isClose(
+                                        now.getValue(),
+                                        Objects.requireNonNull(earlier.brokers.get(now.getKey()))));
     }
 
     private static boolean isClose(BrokerUsage now, BrokerUsage earlier) {

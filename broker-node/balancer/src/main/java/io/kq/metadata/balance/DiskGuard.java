@@ -42,9 +42,7 @@ public final class DiskGuard {
 
     private static void reserve(PartitionMove move, Map<Integer, Long> room) {
         move.targets()
-                .forEach(
-                        id ->
-                                room.computeIfPresent(
-                                        id, (key, bytes) -> bytes - move.partitionBytes()));
+                .forEach(id ->
+                        room.computeIfPresent(id, (key, bytes) -> bytes - move.partitionBytes()));
     }
 }

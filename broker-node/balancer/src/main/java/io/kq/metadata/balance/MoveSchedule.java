@@ -67,10 +67,9 @@ public final class MoveSchedule {
                             ? leaderSlots > 0
                             : slots > 0
                                     && targets.stream()
-                                            .allMatch(
-                                                    id ->
-                                                            incoming.getOrDefault(id, 0)
-                                                                    < config.movesPerBrokerMax());
+                                            .allMatch(id ->
+                                                    incoming.getOrDefault(id, 0)
+                                                            < config.movesPerBrokerMax());
             if (!fits && !redirects) {
                 waiting.add(move);
             } else if (MoveRules.canStart(move, redirects, image)) {

@@ -122,20 +122,19 @@ final class PlanDraft {
 
     BalancePlan build() {
         List<PartitionMove> moves = new ArrayList<>();
-        changed.forEach(
-                (partition, cause) -> {
-                    List<Integer> current = partition.current().targetReplicas();
-                    if (!current.equals(partition.replicas)) {
-                        moves.add(
-                                new PartitionMove(
-                                        new TopicIdPartition(partition.topic.id(), partition.index),
-                                        current,
-                                        partition.replicas,
-                                        cause.reason(),
-                                        cause.explanation(),
-                                        partition.bytes));
-                    }
-                });
+        changed.forEach((partition, cause) -> {
+            List<Integer> current = partition.current().targetReplicas();
+            if (!current.equals(partition.replicas)) {
+                moves.add(
+                        new PartitionMove(
+                                new TopicIdPartition(partition.topic.id(), partition.index),
+                                current,
+                                partition.replicas,
+                                cause.reason(),
+                                cause.explanation(),
+                                partition.bytes));
+            }
+        });
         List<BrokerLoad> brokers = new ArrayList<>();
         for (int i = 0; i < before.size(); i++) {
             Host host = model.hosts.get(i);

@@ -98,10 +98,8 @@ final class ReplicaCountGoal implements Goal {
         }
         boolean open =
                 source.movable.stream()
-                        .anyMatch(
-                                partition ->
-                                        model.racks.allows(
-                                                partition.replicas, source.id, target.id));
+                        .anyMatch(partition ->
+                                model.racks.allows(partition.replicas, source.id, target.id));
         if (!open) {
             blocked.add(route);
         }

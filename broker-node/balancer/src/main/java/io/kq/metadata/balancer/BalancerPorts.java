@@ -45,10 +45,9 @@ public record BalancerPorts(
         Map<Integer, BrokerUsage> reports = new ConcurrentHashMap<>();
         CompletableFuture<?>[] calls =
                 brokerIds.stream()
-                        .map(
-                                id ->
-                                        probe.describe(id, withSizes)
-                                                .thenAccept(usage -> reports.put(id, usage)))
+                        .map(id ->
+                                probe.describe(id, withSizes)
+                                        .thenAccept(usage -> reports.put(id, usage)))
                         .map(call -> call.exceptionally(Bugs.orSkip("Failed to survey a broker")))
                         .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(calls)

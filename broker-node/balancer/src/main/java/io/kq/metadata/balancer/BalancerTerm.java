@@ -163,40 +163,35 @@ final class BalancerTerm {
         List<PartitionMove> candidates =
                 current.schedule().take(image, inProgress, move -> isCopying(move, image), config);
         return ports.survey(brokersToCheck(candidates, inProgress, image), false)
-                .thenCompose(
-                        usage -> {
-                            progress.observe(
+                .thenCompose(usage -> {
+                    progress.observe(
+                            inProgress,
+                            usage,
+                            image,
+                            config.moveTimeout(),
+                            ports.clock().nanoTime());
+                    List<PartitionMove> start =
+                            DiskGuard.admit(candidates, inProgress, usage, config);
+                    List<TopicIdPartition> revert =
+                            toRevert(inProgress, usage, current.inputs(), image);
+                    Optional<BalancerRun> finish =
+                            Optional.of(run)
+                                    .filter(seen ->
+                                            seen.active()
+                                                    && seen.moves().isEmpty()
+                                                    && current.isDone());
+                    if (start.size() < candidates.size()) {
+                        current.movesDropped();
+                    }
+                    boolean anyEnded = inProgress.size() < run.moves().size();
+                    return start.isEmpty() && revert.isEmpty() && finish.isEmpty() && !anyEnded
+                            ? completedFuture(null)
+                            : submit(
+                                    new BalanceOperation.Advance(start, revert, finish),
                                     inProgress,
-                                    usage,
-                                    image,
-                                    config.moveTimeout(),
-                                    ports.clock().nanoTime());
-                            List<PartitionMove> start =
-                                    DiskGuard.admit(candidates, inProgress, usage, config);
-                            List<TopicIdPartition> revert =
-                                    toRevert(inProgress, usage, current.inputs(), image);
-                            Optional<BalancerRun> finish =
-                                    Optional.of(run)
-                                            .filter(
-                                                    seen ->
-                                                            seen.active()
-                                                                    && seen.moves().isEmpty()
-                                                                    && current.isDone());
-                            if (start.size() < candidates.size()) {
-                                current.movesDropped();
-                            }
-                            boolean anyEnded = inProgress.size() < run.moves().size();
-                            return start.isEmpty()
-                                            && revert.isEmpty()
-                                            && finish.isEmpty()
-                                            && !anyEnded
-                                    ? completedFuture(null)
-                                    : submit(
-                                            new BalanceOperation.Advance(start, revert, finish),
-                                            inProgress,
-                                            anyEnded,
-                                            current);
-                        });
+                                    anyEnded,
+                                    current);
+                });
     }
 
     /** A stalled move that cannot be reverted may wait for ever, and must not block its target. */
@@ -229,14 +224,11 @@ final class BalancerTerm {
             PlanInputs inputs,
             MetadataImage image) {
         return inProgress.stream()
-                .filter(
-                        move ->
-                                progress.isStalled(move)
-                                        || !Collections.disjoint(
-                                                move.targets(), inputs.roles().lost())
-                                        || !Collections.disjoint(
-                                                move.targets(), inputs.policy().excluded())
-                                        || DiskGuard.endangers(move, usage, inputs.config()))
+                .filter(move ->
+                        progress.isStalled(move)
+                                || !Collections.disjoint(move.targets(), inputs.roles().lost())
+                                || !Collections.disjoint(move.targets(), inputs.policy().excluded())
+                                || DiskGuard.endangers(move, usage, inputs.config()))
                 .map(PartitionMove::partition)
                 .filter(id -> MoveRules.canRevert(image.partition(id).orElseThrow()))
                 .toList();
@@ -343,14 +335,13 @@ final class BalancerTerm {
                     new StatusReport(image, schedule, true, hold, stalled).toStatus(movesMax));
         }
         return preview.of(image, inputs)
-                .thenApply(
-                        plan ->
-                                new StatusReport(
-                                                image,
-                                                new MoveSchedule(plan),
-                                                false,
-                                                plan.hold().or(inputs.roles()::hold),
-                                                stalled)
-                                        .toStatus(movesMax));
+                .thenApply(plan ->
+                        new StatusReport(
+                                        image,
+                                        new MoveSchedule(plan),
+                                        false,
+                                        plan.hold().or(inputs.roles()::hold),
+                                        stalled)
+                                .toStatus(movesMax));
     }
 }

@@ -39,17 +39,15 @@ final class RevertedMoves {
         long ageMaxNanos =
                 timeout.multipliedBy(TIMEOUTS_REMEMBERED).plus(Planning.CHECK_INTERVAL).toNanos();
         reverts.values()
-                .removeIf(
-                        revert ->
-                                nowNanos - revert.atNanos() >= ageMaxNanos
-                                        || !isOutstanding(revert.move(), image));
+                .removeIf(revert ->
+                        nowNanos - revert.atNanos() >= ageMaxNanos
+                                || !isOutstanding(revert.move(), image));
         return reverts.values().stream()
-                .map(
-                        revert ->
-                                new StalledMove(
-                                        name(revert.move(), image),
-                                        revert.move().targets(),
-                                        revert.count()))
+                .map(revert ->
+                        new StalledMove(
+                                name(revert.move(), image),
+                                revert.move().targets(),
+                                revert.count()))
                 .toList();
     }
 

@@ -142,16 +142,14 @@ record StatusReport(
     /** Empty if the topic has been deleted. */
     private Stream<Move> named(PartitionMove move, boolean inProgress) {
         return image.topic(move.partition().topicId()).stream()
-                .map(
-                        topic ->
-                                new Move(
-                                        new TopicPartition(
-                                                topic.name(), move.partition().partition()),
-                                        move.before(),
-                                        move.after(),
-                                        move.reason(),
-                                        move.explanation(),
-                                        move.copiedBytes(),
-                                        inProgress));
+                .map(topic ->
+                        new Move(
+                                new TopicPartition(topic.name(), move.partition().partition()),
+                                move.before(),
+                                move.after(),
+                                move.reason(),
+                                move.explanation(),
+                                move.copiedBytes(),
+                                inProgress));
     }
 }

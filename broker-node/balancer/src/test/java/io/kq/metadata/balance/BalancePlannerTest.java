@@ -221,10 +221,8 @@ class BalancePlannerTest {
         assertThat(after(plan, Load::leaders)).containsOnly(3);
         assertThat(plan.moves())
                 .hasSize(6)
-                .allMatch(
-                        move ->
-                                move.reason() == MoveReason.LEADER_COUNT
-                                        && move.copiedBytes() == 0);
+                .allMatch(move ->
+                        move.reason() == MoveReason.LEADER_COUNT && move.copiedBytes() == 0);
     }
 
     @Test

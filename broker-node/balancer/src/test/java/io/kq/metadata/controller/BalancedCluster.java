@@ -100,12 +100,11 @@ final class BalancedCluster {
                         .withAutomaticBalancing(automatic);
         quorum = new SimulatedQuorum(3, config, RandomSource.seeded(seed), 8_000);
         brokers = new SimulatedBrokers(quorum);
-        quorum.onApplied(
-                (node, delta) -> {
-                    if (node.id == 0) {
-                        invariants.check(delta);
-                    }
-                });
+        quorum.onApplied((node, delta) -> {
+            if (node.id == 0) {
+                invariants.check(delta);
+            }
+        });
         for (SimulatedQuorum.Node node : quorum.nodes) {
             ManualEventLoop loop = new ManualEventLoop(quorum.clock);
             loops.add(loop);
@@ -242,11 +241,9 @@ final class BalancedCluster {
                 (id, partition) ->
                         partition
                                 .replicas()
-                                .forEach(
-                                        broker ->
-                                                replicas.computeIfAbsent(
-                                                                broker, none -> new ArrayList<>())
-                                                        .add(id)));
+                                .forEach(broker ->
+                                        replicas.computeIfAbsent(broker, none -> new ArrayList<>())
+                                                .add(id)));
         return replicas;
     }
 
@@ -324,11 +321,8 @@ final class BalancedCluster {
                         id,
                         move.targets().stream()
                                 .filter(target -> !partition.isr().contains(target))
-                                .mapToLong(
-                                        target ->
-                                                size(id)
-                                                        - copies.getOrDefault(
-                                                                new Copy(id, target), 0L))
+                                .mapToLong(target ->
+                                        size(id) - copies.getOrDefault(new Copy(id, target), 0L))
                                 .sum());
             }
         }

@@ -47,31 +47,29 @@ class BalancerSimulationTest {
 
     @Test
     void growsThroughFailoversWithNearlyTheMinimumOfData() {
-        forEachSeed(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed);
-                    BalancedCluster cluster = new BalancedCluster(seed, true);
-                    IntStream.range(0, 3).forEach(id -> cluster.add(id, ""));
-                    for (int topic = 0; topic < 4; topic++) {
-                        int mean = 50 + random.nextInt(400);
-                        cluster.create(
-                                "t" + topic, 12, 3, () -> (mean + random.nextInt(mean / 2)) * MIB);
-                    }
-                    // Half of all replicas must reach the new brokers.
-                    long minimum = cluster.logBytes(0, cluster.image()) * 3 / 2;
-                    IntStream.range(3, 6).forEach(id -> cluster.add(id, ""));
+        forEachSeed(seed -> {
+            RandomSource random = RandomSource.seeded(seed);
+            BalancedCluster cluster = new BalancedCluster(seed, true);
+            IntStream.range(0, 3).forEach(id -> cluster.add(id, ""));
+            for (int topic = 0; topic < 4; topic++) {
+                int mean = 50 + random.nextInt(400);
+                cluster.create("t" + topic, 12, 3, () -> (mean + random.nextInt(mean / 2)) * MIB);
+            }
+            // Half of all replicas must reach the new brokers.
+            long minimum = cluster.logBytes(0, cluster.image()) * 3 / 2;
+            IntStream.range(3, 6).forEach(id -> cluster.add(id, ""));
 
-                    cluster.until("a run starts", () -> cluster.run().active());
-                    for (int failovers = 0; failovers < 3; failovers++) {
-                        cluster.advance(Duration.ofMillis(250L * (1 + random.nextInt(8))));
-                        cluster.failOver(random.nextInt(3), random.nextInt(2) == 0);
-                    }
-                    cluster.until("the run ends", () -> !cluster.run().active());
+            cluster.until("a run starts", () -> cluster.run().active());
+            for (int failovers = 0; failovers < 3; failovers++) {
+                cluster.advance(Duration.ofMillis(250L * (1 + random.nextInt(8))));
+                cluster.failOver(random.nextInt(3), random.nextInt(2) == 0);
+            }
+            cluster.until("the run ends", () -> !cluster.run().active());
 
-                    assertThat(cluster.replicaCounts()).containsOnly(24);
-                    assertThat(cluster.copiedBytes).isBetween(minimum * 8 / 10, minimum * 12 / 10);
-                    assertThat(cluster.run().completedBytes()).isEqualTo(cluster.copiedBytes);
-                });
+            assertThat(cluster.replicaCounts()).containsOnly(24);
+            assertThat(cluster.copiedBytes).isBetween(minimum * 8 / 10, minimum * 12 / 10);
+            assertThat(cluster.run().completedBytes()).isEqualTo(cluster.copiedBytes);
+        });
     }
 
     private static void simulate(long seed) {

@@ -195,14 +195,13 @@ class BalancerTest {
         assertThat(cluster.command(Action.CANCEL)).isEqualTo(moves.size());
         cluster.advance(LONG);
         assertThat(moves)
-                .allSatisfy(
-                        move ->
-                                assertThat(
-                                                cluster.image()
-                                                        .partition(move.partition())
-                                                        .orElseThrow()
-                                                        .replicas())
-                                        .isEqualTo(move.before()));
+                .allSatisfy(move ->
+                        assertThat(
+                                        cluster.image()
+                                                .partition(move.partition())
+                                                .orElseThrow()
+                                                .replicas())
+                                .isEqualTo(move.before()));
         assertThat(cluster.replicaCounts()).containsExactly(12, 12, 12, 0);
     }
 
@@ -287,10 +286,9 @@ class BalancerTest {
         assertThat(topics.create(explicit, new ValidatedTopics(), old, turn).records())
                 .singleElement()
                 .isInstanceOf(TopicCreated.class);
-        assertThatThrownBy(
-                        () ->
-                                new BalanceOperation.Control(BalanceCommand.of(Action.RUN))
-                                        .decide(old, turn))
+        assertThatThrownBy(() ->
+                        new BalanceOperation.Control(BalanceCommand.of(Action.RUN))
+                                .decide(old, turn))
                 .hasMessageContaining("needs metadata.version 6");
 
         MetadataImage upgraded =

@@ -112,11 +112,10 @@ public final class ContinuityGuard implements AutoCloseable {
     /** Another node has sent its status; completes with this node's. */
     public CompletableFuture<VoterStatus> exchange(VoterStatus peer) {
         CompletableFuture<VoterStatus> reply = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    onStatus(peer);
-                    reply.complete(status());
-                });
+        loop.submit(() -> {
+            onStatus(peer);
+            reply.complete(status());
+        });
         return reply;
     }
 
@@ -172,9 +171,8 @@ public final class ContinuityGuard implements AutoCloseable {
                 var _ =
                         network.exchange(peer, status())
                                 .thenAccept(reply -> loop.submit(() -> onReply(peer, reply)))
-                                .whenComplete(
-                                        (done, failure) ->
-                                                loop.submit(() -> inFlight.remove(peer)));
+                                .whenComplete((done, failure) ->
+                                        loop.submit(() -> inFlight.remove(peer)));
             }
         }
     }

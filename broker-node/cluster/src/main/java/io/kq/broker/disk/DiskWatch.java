@@ -72,12 +72,11 @@ public final class DiskWatch {
         this.nodeId = nodeId;
         this.directories =
                 histories.stream()
-                        .map(
-                                one ->
-                                        new Directory(
-                                                one,
-                                                new StallDetector(one, redundancy),
-                                                new SlowDetector(one, now)))
+                        .map(one ->
+                                new Directory(
+                                        one,
+                                        new StallDetector(one, redundancy),
+                                        new SlowDetector(one, now)))
                         .toList();
         this.host = host;
         this.loop = loop;

@@ -186,28 +186,26 @@ public final class BrokerLifecycle {
      * waits does so within a bound.
      */
     public CompletableFuture<Void> drain() {
-        loop.submit(
-                () -> {
-                    if (state == BrokerState.STOPPED) {
-                        return;
-                    }
-                    draining = true;
-                    become(BrokerState.DRAINING);
-                    beatNow();
-                });
+        loop.submit(() -> {
+            if (state == BrokerState.STOPPED) {
+                return;
+            }
+            draining = true;
+            become(BrokerState.DRAINING);
+            beatNow();
+        });
         return drained;
     }
 
     /** Ends the session. Nothing is sent after the future completes. */
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> stopped = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    endSession();
-                    loss.end();
-                    become(BrokerState.STOPPED);
-                    stopped.complete(null);
-                });
+        loop.submit(() -> {
+            endSession();
+            loss.end();
+            become(BrokerState.STOPPED);
+            stopped.complete(null);
+        });
         return stopped;
     }
 

@@ -102,22 +102,20 @@ public final class MetadataFollower {
 
     /** Starts. The future completes when a first image is there. */
     public CompletableFuture<Void> start() {
-        loop.submit(
-                () -> {
-                    follow();
-                    check();
-                });
+        loop.submit(() -> {
+            follow();
+            check();
+        });
         return caughtUp;
     }
 
     /** Ends. */
     public void stop() {
-        loop.submit(
-                () -> {
-                    stopped = true;
-                    pending.finish(this);
-                    leave();
-                });
+        loop.submit(() -> {
+            stopped = true;
+            pending.finish(this);
+            leave();
+        });
     }
 
     private void follow() {

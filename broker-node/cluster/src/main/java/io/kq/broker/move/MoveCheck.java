@@ -41,12 +41,11 @@ public final class MoveCheck {
         List<Voter> unlocated =
                 identity.now().voters().stream()
                         .filter(voter -> voter.raftAddress().port() == 0)
-                        .flatMap(
-                                voter ->
-                                        policy
-                                                .configured(voter.nodeId())
-                                                .map(node -> voter.at(node.withPort(0), node))
-                                                .stream())
+                        .flatMap(voter ->
+                                policy
+                                        .configured(voter.nodeId())
+                                        .map(node -> voter.at(node.withPort(0), node))
+                                        .stream())
                         .toList();
         identity.change(now -> now.withAddresses(unlocated));
     }

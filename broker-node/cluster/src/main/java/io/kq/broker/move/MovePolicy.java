@@ -93,16 +93,12 @@ public record MovePolicy(
     private Optional<Move> nodePortsOnly(Voter own, List<Voter> others) {
         return atConfiguredNodePort(own)
                 .filter(self -> leadsHere(self.nodeAddress()))
-                .map(
-                        self ->
-                                new Move(
-                                        Optional.of(self),
-                                        others.stream()
-                                                .flatMap(
-                                                        voter ->
-                                                                atConfiguredNodePort(voter)
-                                                                        .stream())
-                                                .toList()));
+                .map(self ->
+                        new Move(
+                                Optional.of(self),
+                                others.stream()
+                                        .flatMap(voter -> atConfiguredNodePort(voter).stream())
+                                        .toList()));
     }
 
     private Optional<Voter> atConfiguredNodePort(Voter voter) {

@@ -180,9 +180,8 @@ public final class StaleEndpoints {
         StringBuilder text =
                 new StringBuilder("# Voters that changed their address. Written by kq.\n");
         text.append(CLUSTER_ID).append('=').append(clusterId).append('\n');
-        next.forEach(
-                (id, epoch) ->
-                        text.append(FIRST_EPOCH).append(id).append('=').append(epoch).append('\n'));
+        next.forEach((id, epoch) ->
+                text.append(FIRST_EPOCH).append(id).append('=').append(epoch).append('\n'));
         try {
             DurableFile.replace(file, text.toString().getBytes(UTF_8));
         } catch (IOException e) {

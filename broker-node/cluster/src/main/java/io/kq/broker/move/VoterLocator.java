@@ -119,11 +119,10 @@ public final class VoterLocator {
                 announced.map(Voter::nodeAddress).filter(at -> !at.equals(voter.nodeAddress()));
         var _ =
                 ask(voter, voter.nodeAddress())
-                        .thenCompose(
-                                found ->
-                                        found.isEmpty() && elsewhere.isPresent()
-                                                ? ask(voter, elsewhere.get())
-                                                : CompletableFuture.completedFuture(found))
+                        .thenCompose(found ->
+                                found.isEmpty() && elsewhere.isPresent()
+                                        ? ask(voter, elsewhere.get())
+                                        : CompletableFuture.completedFuture(found))
                         .thenAccept(found -> loop.submit(() -> onResult(voter, contact, found)));
     }
 
@@ -131,11 +130,10 @@ public final class VoterLocator {
         DirectoryIdentity now = addresses.identity().now();
         return network.probe(
                         address, now.ownVoter().map(own -> new Announcement(now.clusterId(), own)))
-                .handle(
-                        (sighting, failure) ->
-                                Optional.ofNullable(sighting)
-                                        .filter(there -> there.is(now.clusterId(), voter.nodeId()))
-                                        .map(there -> new Found(address, there)));
+                .handle((sighting, failure) ->
+                        Optional.ofNullable(sighting)
+                                .filter(there -> there.is(now.clusterId(), voter.nodeId()))
+                                .map(there -> new Found(address, there)));
     }
 
     private void onResult(Voter voter, Contact contact, Optional<Found> found) {
@@ -185,28 +183,26 @@ public final class VoterLocator {
                 .identity()
                 .now()
                 .ownVoter()
-                .flatMap(
-                        own ->
-                                other.node().voters().stream()
-                                        .filter(own::isSameVoter)
-                                        .map(Voter::raftAddress)
-                                        .filter(address -> !address.equals(own.raftAddress()))
-                                        .findFirst());
+                .flatMap(own ->
+                        other.node().voters().stream()
+                                .filter(own::isSameVoter)
+                                .map(Voter::raftAddress)
+                                .filter(address -> !address.equals(own.raftAddress()))
+                                .findFirst());
     }
 
     /** A voter that is merely down is left to the health check, unless there is no quorum. */
     private void warn(Voter voter, Optional<Found> found) {
         if (found.isPresent()) {
             wrongAddressOfSelf(found.get().sighting())
-                    .ifPresent(
-                            address ->
-                                    LOG.warn(
-                                            "Voter {} still dials this voter at {}: another process"
-                                                + " runs there with a copy of this disk, or that"
-                                                + " voter cannot reach this node port or runs a"
-                                                + " version that cannot follow a move",
-                                            voter.nodeId(),
-                                            address));
+                    .ifPresent(address ->
+                            LOG.warn(
+                                    "Voter {} still dials this voter at {}: another process"
+                                            + " runs there with a copy of this disk, or that"
+                                            + " voter cannot reach this node port or runs a"
+                                            + " version that cannot follow a move",
+                                    voter.nodeId(),
+                                    address));
         } else if (metadata.controller().nodeId() < 0 || voter.raftAddress().port() == 0) {
             LOG.warn(
                     "Voter {} does not respond at {}; if it has moved, correct metadata.peers",

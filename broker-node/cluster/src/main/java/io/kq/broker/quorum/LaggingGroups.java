@@ -29,11 +29,10 @@ record LaggingGroups(Memberships groups, List<Voter> voters, Set<Integer> upIds)
                 required.add(voter.nodeId());
             }
         }
-        return failing(
-                group ->
-                        group.previous().isEmpty()
-                                && GroupMembership.sameVoters(group.voters(), voters)
-                                && group.committedBy().containsAll(required));
+        return failing(group ->
+                group.previous().isEmpty()
+                        && GroupMembership.sameVoters(group.voters(), voters)
+                        && group.committedBy().containsAll(required));
     }
 
     /**
@@ -47,11 +46,10 @@ record LaggingGroups(Memberships groups, List<Voter> voters, Set<Integer> upIds)
         required.remove(nodeId);
         Predicate<List<Voter>> fits =
                 some -> GroupMembership.sameVoters(without(some, nodeId), others);
-        return failing(
-                group ->
-                        fits.test(group.voters())
-                                && (group.previous().isEmpty() || fits.test(group.previous()))
-                                && group.committedBy().containsAll(required));
+        return failing(group ->
+                fits.test(group.voters())
+                        && (group.previous().isEmpty() || fits.test(group.previous()))
+                        && group.committedBy().containsAll(required));
     }
 
     private static List<Voter> without(List<Voter> some, int nodeId) {

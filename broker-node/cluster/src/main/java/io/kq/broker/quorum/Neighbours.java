@@ -62,27 +62,25 @@ public final class Neighbours {
     public List<Voter> named(VoterSet voters) {
         Map<Integer, HostPort> addresses = addresses();
         return voters.voters().stream()
-                .map(
-                        voter -> {
-                            HostPort raft = new HostPort(voter.host(), voter.port());
-                            return new Voter(
-                                    voter.nodeId(),
-                                    voter.directoryId(),
-                                    raft,
-                                    addresses.getOrDefault(voter.nodeId(), raft));
-                        })
+                .map(voter -> {
+                    HostPort raft = new HostPort(voter.host(), voter.port());
+                    return new Voter(
+                            voter.nodeId(),
+                            voter.directoryId(),
+                            raft,
+                            addresses.getOrDefault(voter.nodeId(), raft));
+                })
                 .toList();
     }
 
     /** Asks all others who they are and what they know of the voters. */
     void ask(Consumer<Self> onAnswer) {
         addresses()
-                .forEach(
-                        (id, address) -> {
-                            if (id != selfId()) {
-                                var _ = directory.identify(address).thenAccept(onAnswer);
-                            }
-                        });
+                .forEach((id, address) -> {
+                    if (id != selfId()) {
+                        var _ = directory.identify(address).thenAccept(onAnswer);
+                    }
+                });
     }
 
     private Map<Integer, HostPort> addresses() {

@@ -168,37 +168,35 @@ public final class QuorumMember {
      */
     public CompletableFuture<Void> run(Supplier<Following> followings) {
         CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    this.followings = followings;
-                    leaderSeenNanos = clock.nanoTime();
-                    if (voter == null) {
-                        var _ = follow(followings).thenRun(() -> caughtUp.complete(null));
-                        resumeJoining();
-                    } else {
-                        caughtUp.complete(null);
-                    }
-                    check();
-                });
+        loop.submit(() -> {
+            this.followings = followings;
+            leaderSeenNanos = clock.nanoTime();
+            if (voter == null) {
+                var _ = follow(followings).thenRun(() -> caughtUp.complete(null));
+                resumeJoining();
+            } else {
+                caughtUp.complete(null);
+            }
+            check();
+        });
         return caughtUp;
     }
 
     /** Stops; a leader gives leadership away first. Blocking. */
     public void stop() {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    stopped = true;
-                    unfollow();
-                    MetadataQuorum own = voter;
-                    if (own != null) {
-                        own.close();
-                    }
-                    if (joining != null) {
-                        joining.close();
-                    }
-                    ended.complete(null);
-                });
+        loop.submit(() -> {
+            stopped = true;
+            unfollow();
+            MetadataQuorum own = voter;
+            if (own != null) {
+                own.close();
+            }
+            if (joining != null) {
+                joining.close();
+            }
+            ended.complete(null);
+        });
         ended.join();
     }
 
@@ -212,19 +210,18 @@ public final class QuorumMember {
      */
     public CompletableFuture<Voter> prepare(String clusterId, long term) {
         CompletableFuture<Voter> result = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    try {
-                        requireController(clusterId, term);
-                        requireNotLeaving();
-                        if (voter == null && joining == null) {
-                            beginJoining();
-                        }
-                        result.complete(ownVoter());
-                    } catch (RejectedException refusal) {
-                        result.completeExceptionally(refusal);
-                    }
-                });
+        loop.submit(() -> {
+            try {
+                requireController(clusterId, term);
+                requireNotLeaving();
+                if (voter == null && joining == null) {
+                    beginJoining();
+                }
+                result.complete(ownVoter());
+            } catch (RejectedException refusal) {
+                result.completeExceptionally(refusal);
+            }
+        });
         return result;
     }
 
@@ -236,25 +233,23 @@ public final class QuorumMember {
     public CompletableFuture<Boolean> leave(
             String clusterId, long term, List<DirectoryIdentity.Voter> voters, long version) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    try {
-                        requireController(clusterId, term);
-                        boolean hasRaft = voter != null || joining != null;
-                        if (hasRaft && version >= identity.now().votersVersion()) {
-                            DirectoryIdentity told =
-                                    identity.change(i -> i.withVoters(voters, version));
-                            if (!told.isVoter()) {
-                                leaveQuorum();
-                            }
-                        }
-                        result.complete(hasRaft && voter == null && joining == null);
-                    } catch (RejectedException refusal) {
-                        result.completeExceptionally(refusal);
-                    } catch (UncheckedIOException notDurable) {
-                        result.completeExceptionally(unusable(notDurable));
+        loop.submit(() -> {
+            try {
+                requireController(clusterId, term);
+                boolean hasRaft = voter != null || joining != null;
+                if (hasRaft && version >= identity.now().votersVersion()) {
+                    DirectoryIdentity told = identity.change(i -> i.withVoters(voters, version));
+                    if (!told.isVoter()) {
+                        leaveQuorum();
                     }
-                });
+                }
+                result.complete(hasRaft && voter == null && joining == null);
+            } catch (RejectedException refusal) {
+                result.completeExceptionally(refusal);
+            } catch (UncheckedIOException notDurable) {
+                result.completeExceptionally(unusable(notDurable));
+            }
+        });
         return result;
     }
 

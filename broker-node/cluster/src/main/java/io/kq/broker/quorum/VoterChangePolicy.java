@@ -108,13 +108,12 @@ record VoterChangePolicy(
     private Step replace(int nodeId) {
         Voter old =
                 voter(nodeId)
-                        .orElseThrow(
-                                () ->
-                                        notEligible(
-                                                "node "
-                                                        + nodeId
-                                                        + " is not a voter, so it cannot be"
-                                                        + " replaced; add it instead"));
+                        .orElseThrow(() ->
+                                notEligible(
+                                        "node "
+                                                + nodeId
+                                                + " is not a voter, so it cannot be"
+                                                + " replaced; add it instead"));
         requireUp(nodeId);
         if (nodeId != selfId) {
             requireMajority(upWithout(nodeId), agreed.size());
@@ -147,13 +146,12 @@ record VoterChangePolicy(
     /** A lone voter was asked by nobody: what stands in its log may be where it was long ago. */
     private Voter lone() {
         HostPort address =
-                selfAddress.orElseThrow(
-                        () ->
-                                notEligible(
-                                        "node "
-                                                + selfId
-                                                + " has port 0 in metadata.listener: with several"
-                                                + " voters each needs a fixed port"));
+                selfAddress.orElseThrow(() ->
+                        notEligible(
+                                "node "
+                                        + selfId
+                                        + " has port 0 in metadata.listener: with several"
+                                        + " voters each needs a fixed port"));
         return new Voter(selfId, agreed.get(0).directoryId(), address.host(), address.port());
     }
 

@@ -108,19 +108,17 @@ public final class VoterChanges {
 
     private CompletableFuture<ChangedVoters> start(Kind kind, int voterId) {
         CompletableFuture<ChangedVoters> result = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    var _ =
-                            outcomeOf(kind, voterId)
-                                    .whenComplete(
-                                            (changed, failure) -> {
-                                                if (failure == null) {
-                                                    result.complete(changed);
-                                                } else {
-                                                    result.completeExceptionally(failure);
-                                                }
-                                            });
-                });
+        loop.submit(() -> {
+            var _ =
+                    outcomeOf(kind, voterId)
+                            .whenComplete((changed, failure) -> {
+                                if (failure == null) {
+                                    result.complete(changed);
+                                } else {
+                                    result.completeExceptionally(failure);
+                                }
+                            });
+        });
         return result;
     }
 
@@ -146,17 +144,15 @@ public final class VoterChanges {
             change = CompletableFuture.failedFuture(refusal);
         }
         var _ =
-                change.whenComplete(
-                        (changed, failure) -> {
-                            if (failure == null) {
-                                result.complete(changed);
-                            } else if (passes(failure) && clock.nanoTime() - deadline < 0) {
-                                loop.schedule(
-                                        AGAIN, () -> attempt(kind, voterId, deadline, result));
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+                change.whenComplete((changed, failure) -> {
+                    if (failure == null) {
+                        result.complete(changed);
+                    } else if (passes(failure) && clock.nanoTime() - deadline < 0) {
+                        loop.schedule(AGAIN, () -> attempt(kind, voterId, deadline, result));
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
     }
 
     /**

@@ -16,11 +16,10 @@ class ContinuitySimulationTest {
 
     @Test
     void witnessedRollbackLosesNothingAndHeals() {
-        seeds().forEach(
-                        seed ->
-                                assertThat(runWithRollbacks(seed, false).lostEntries)
-                                        .as("-Dkq.seed=" + seed)
-                                        .isFalse());
+        seeds().forEach(seed ->
+                assertThat(runWithRollbacks(seed, false).lostEntries)
+                        .as("-Dkq.seed=" + seed)
+                        .isFalse());
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class Authorizer {
 
     /** What decisions rest on: as long as it is the same object, they are the same. */
     @SuppressWarnings("ReferenceEquality")
-public Object version() {
+    public Object version() {
         Object acls = rules.get();
         boolean groups = groupsEnabled.getAsBoolean();
         boolean ranges = rangesEnabled.getAsBoolean();

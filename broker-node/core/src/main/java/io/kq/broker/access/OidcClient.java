@@ -157,9 +157,8 @@ public final class OidcClient {
                 new AuthenticationRequest.Builder(
                         ResponseType.CODE, scopes(), clientId, attempt.redirectUri());
         config.parameters()
-                .forEach(
-                        (name, values) ->
-                                request.customParameter(name, values.toArray(String[]::new)));
+                .forEach((name, values) ->
+                        request.customParameter(name, values.toArray(String[]::new)));
         return request.endpointURI(metadata().getAuthorizationEndpointURI())
                 .state(new State(attempt.state()))
                 .nonce(new Nonce(attempt.nonce()))
@@ -319,13 +318,10 @@ public final class OidcClient {
         List<String> names = granted.toStringList();
         return scopes().toStringList().stream()
                 .filter(scope -> !scope.equals("openid") && !scope.equals("offline_access"))
-                .anyMatch(
-                        scope ->
-                                names.stream()
-                                        .noneMatch(
-                                                name ->
-                                                        name.equals(scope)
-                                                                || name.endsWith("." + scope)));
+                .anyMatch(scope ->
+                        names.stream()
+                                .noneMatch(
+                                        name -> name.equals(scope) || name.endsWith("." + scope)));
     }
 
     private boolean hasGroups(JWTClaimsSet claims) {
@@ -374,11 +370,10 @@ public final class OidcClient {
                 methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC);
         return config.clientSecret()
                 .map(Secret::new)
-                .map(
-                        secret ->
-                                basic
-                                        ? new ClientSecretBasic(clientId, secret)
-                                        : new ClientSecretPost(clientId, secret));
+                .map(secret ->
+                        basic
+                                ? new ClientSecretBasic(clientId, secret)
+                                : new ClientSecretPost(clientId, secret));
     }
 
     private HTTPResponse call(HTTPRequest request) {

@@ -114,12 +114,11 @@ public record OidcConfig(
 
     private static String required(Settings settings, ConfigKey<String> key) {
         return settings.find(key)
-                .orElseThrow(
-                        () ->
-                                StartRefusedException.config(
-                                        "MISSING_CONFIG",
-                                        key.name() + " is required for single sign-on",
-                                        "set it, or remove all console.oidc settings"));
+                .orElseThrow(() ->
+                        StartRefusedException.config(
+                                "MISSING_CONFIG",
+                                key.name() + " is required for single sign-on",
+                                "set it, or remove all console.oidc settings"));
     }
 
     String clientId() {

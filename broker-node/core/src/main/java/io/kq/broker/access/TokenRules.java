@@ -62,16 +62,15 @@ public record TokenRules(
                             + " tokens with",
                     "set auth.jwks.url or auth.jwks.file, or remove both auth.jwt settings");
         }
-        return keys.map(
-                location ->
-                        new TokenRules(
-                                location,
-                                ca,
-                                required(settings, AccessKeys.AUTH_JWT_ISSUER),
-                                required(settings, AccessKeys.AUTH_JWT_AUDIENCE),
-                                settings.get(AccessKeys.AUTH_JWT_CLAIM),
-                                settings.get(AccessKeys.AUTH_JWT_AUDIENCE_CLAIM),
-                                settings.get(AccessKeys.AUTH_JWT_GROUPS_CLAIM)));
+        return keys.map(location ->
+                new TokenRules(
+                        location,
+                        ca,
+                        required(settings, AccessKeys.AUTH_JWT_ISSUER),
+                        required(settings, AccessKeys.AUTH_JWT_AUDIENCE),
+                        settings.get(AccessKeys.AUTH_JWT_CLAIM),
+                        settings.get(AccessKeys.AUTH_JWT_AUDIENCE_CLAIM),
+                        settings.get(AccessKeys.AUTH_JWT_GROUPS_CLAIM)));
     }
 
     boolean hasKeysFile() {
@@ -135,12 +134,11 @@ public record TokenRules(
 
     private static String required(Settings settings, ConfigKey<String> key) {
         return settings.find(key)
-                .orElseThrow(
-                        () ->
-                                StartRefusedException.config(
-                                        "MISSING_CONFIG",
-                                        key.name() + " is required for token authentication",
-                                        "set it to the value in your tokens; without it, tokens"
-                                                + " meant for other services would be accepted"));
+                .orElseThrow(() ->
+                        StartRefusedException.config(
+                                "MISSING_CONFIG",
+                                key.name() + " is required for token authentication",
+                                "set it to the value in your tokens; without it, tokens"
+                                        + " meant for other services would be accepted"));
     }
 }

@@ -100,14 +100,13 @@ public final class Birth {
      * with {@link StartRefusedException} if a person has to do something.
      */
     public CompletableFuture<DirectoryIdentity> start() {
-        loop.submit(
-                () -> {
-                    if (identity.hasCluster()) {
-                        comeBack();
-                    } else {
-                        ask();
-                    }
-                });
+        loop.submit(() -> {
+            if (identity.hasCluster()) {
+                comeBack();
+            } else {
+                ask();
+            }
+        });
         return settled;
     }
 
@@ -181,9 +180,8 @@ public final class Birth {
             if (peer.nodeId() != config.nodeId() && inFlight.add(peer.nodeId())) {
                 var _ =
                         voters.identify(peer.address())
-                                .whenComplete(
-                                        (said, failure) ->
-                                                loop.submit(() -> onAnswer(peer.nodeId(), said)));
+                                .whenComplete((said, failure) ->
+                                        loop.submit(() -> onAnswer(peer.nodeId(), said)));
             }
         }
         decide();

@@ -97,12 +97,8 @@ public record DirectoryIdentity(
 
     private static List<Voter> preferring(List<Voter> preferred, List<Voter> all) {
         return all.stream()
-                .map(
-                        voter ->
-                                preferred.stream()
-                                        .filter(voter::isSameVoter)
-                                        .findFirst()
-                                        .orElse(voter))
+                .map(voter ->
+                        preferred.stream().filter(voter::isSameVoter).findFirst().orElse(voter))
                 .toList();
     }
 

@@ -95,12 +95,11 @@ public final class MetadataMove {
 
     private static DirectoryLock lock(Path directory) throws IOException {
         return DirectoryLock.tryTake(directory)
-                .orElseThrow(
-                        () ->
-                                StartRefusedException.failed(
-                                        "DATA_DIRECTORY_IN_USE",
-                                        "another process uses the metadata directory " + directory,
-                                        "give each node its own metadata.dir"));
+                .orElseThrow(() ->
+                        StartRefusedException.failed(
+                                "DATA_DIRECTORY_IN_USE",
+                                "another process uses the metadata directory " + directory,
+                                "give each node its own metadata.dir"));
     }
 
     void run() throws IOException {

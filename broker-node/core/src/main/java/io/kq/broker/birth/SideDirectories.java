@@ -99,25 +99,21 @@ public final class SideDirectories {
         Map<Path, String> offline = new HashMap<>(plan.offline());
         Map<Path, DirectoryIdentity> begun = begin(identity, random, offline);
         plan.identities()
-                .forEach(
-                        (path, side) ->
-                                SideDirectoryPolicy.clusterConflict(
-                                                identity.clusterId(), path, side)
-                                        .ifPresent(
-                                                conflict -> {
-                                                    throw conflict;
-                                                }));
+                .forEach((path, side) ->
+                        SideDirectoryPolicy.clusterConflict(identity.clusterId(), path, side)
+                                .ifPresent(conflict -> {
+                                    throw conflict;
+                                }));
         Map<UUID, Path> all =
                 SideDirectoryPolicy.all(new Found.Known(first, identity), plan, begun);
         Map<Path, DirectoryIdentity> usable = new HashMap<>(plan.identities());
         usable.putAll(begun);
         List<UUID> ids = new ArrayList<>(List.of(identity.directoryId()));
-        usable.forEach(
-                (path, side) -> {
-                    if (write(path, side, side.withDirectories(all), offline)) {
-                        ids.add(side.directoryId());
-                    }
-                });
+        usable.forEach((path, side) -> {
+            if (write(path, side, side.withDirectories(all), offline)) {
+                ids.add(side.directoryId());
+            }
+        });
         DirectoryIdentity settled = identity.withDirectories(all);
         if (!settled.equals(identity)) {
             new IdentityFile(first).write(settled);

@@ -87,13 +87,12 @@ final class SideDirectoryPolicy {
         Map<UUID, Path> known = new HashMap<>(first.identity().directories());
         identities.values().forEach(identity -> known.putAll(identity.directories()));
         known.keySet().removeAll(present.keySet());
-        known.forEach(
-                (id, path) -> {
-                    if (fresh.contains(path)) {
-                        throw emptied(id, path);
-                    }
-                    (offline.containsKey(path) ? offlineIds : lost).put(id, path);
-                });
+        known.forEach((id, path) -> {
+            if (fresh.contains(path)) {
+                throw emptied(id, path);
+            }
+            (offline.containsKey(path) ? offlineIds : lost).put(id, path);
+        });
         return new Plan(identities, fresh, offline, offlineIds, lost);
     }
 
@@ -101,16 +100,15 @@ final class SideDirectoryPolicy {
             Found.Known first, Map<Path, DirectoryIdentity> identities) {
         Map<UUID, Path> present = new HashMap<>();
         present.put(first.identity().directoryId(), first.path());
-        identities.forEach(
-                (path, identity) -> {
-                    Path other = present.put(identity.directoryId(), path);
-                    if (other != null) {
-                        throw StartRefusedException.failed(
-                                "DISK_COPIED",
-                                path + " is a copy of " + other + ": they have the same id",
-                                "remove one of them from data.dirs");
-                    }
-                });
+        identities.forEach((path, identity) -> {
+            Path other = present.put(identity.directoryId(), path);
+            if (other != null) {
+                throw StartRefusedException.failed(
+                        "DISK_COPIED",
+                        path + " is a copy of " + other + ": they have the same id",
+                        "remove one of them from data.dirs");
+            }
+        });
         return present;
     }
 
@@ -140,10 +138,9 @@ final class SideDirectoryPolicy {
         }
         if (first.identity().hasCluster()) {
             clusterConflict(first.identity().clusterId(), side.path(), identity)
-                    .ifPresent(
-                            conflict -> {
-                                throw conflict;
-                            });
+                    .ifPresent(conflict -> {
+                        throw conflict;
+                    });
         }
     }
 

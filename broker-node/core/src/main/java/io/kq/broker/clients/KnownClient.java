@@ -135,15 +135,14 @@ public final class KnownClient implements ClientActivity {
     Snapshot snapshot(long sinceMillis) {
         Set<String> produced = new HashSet<>();
         Set<String> consumed = new HashSet<>();
-        topics.forEach(
-                (topic, use) -> {
-                    if (use.isProducedSince(sinceMillis)) {
-                        produced.add(topic);
-                    }
-                    if (use.isConsumedSince(sinceMillis)) {
-                        consumed.add(topic);
-                    }
-                });
+        topics.forEach((topic, use) -> {
+            if (use.isProducedSince(sinceMillis)) {
+                produced.add(topic);
+            }
+            if (use.isConsumedSince(sinceMillis)) {
+                consumed.add(topic);
+            }
+        });
         return new Snapshot(
                 key,
                 connections.get(),

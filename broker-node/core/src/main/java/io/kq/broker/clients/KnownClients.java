@@ -138,13 +138,12 @@ public final class KnownClients {
             forgetOldest();
         }
         for (KnownClient client : clients.values()) {
-            client.topics.forEach(
-                    (topic, use) -> {
-                        if (!use.isProducedSince(cutoff) && !use.isConsumedSince(cutoff)) {
-                            client.topics.remove(topic);
-                            bytes.addAndGet(-size(topic));
-                        }
-                    });
+            client.topics.forEach((topic, use) -> {
+                if (!use.isProducedSince(cutoff) && !use.isConsumedSince(cutoff)) {
+                    client.topics.remove(topic);
+                    bytes.addAndGet(-size(topic));
+                }
+            });
         }
     }
 

@@ -105,15 +105,11 @@ public final class BoundKeys {
     /** Why the node would reject every client; empty if it would not. */
     static Optional<String> conflict(Settings settings) {
         return settings.find(MAX_CONNECTIONS_PER_IP)
-                .filter(
-                        max ->
-                                max == 0
-                                        && settings.find(MAX_CONNECTIONS_PER_IP_OVERRIDES)
-                                                .isEmpty())
-                .map(
-                        max ->
-                                "max.connections.per.ip=0 rejects every client, because"
-                                        + " max.connections.per.ip.overrides is not set");
+                .filter(max ->
+                        max == 0 && settings.find(MAX_CONNECTIONS_PER_IP_OVERRIDES).isEmpty())
+                .map(max ->
+                        "max.connections.per.ip=0 rejects every client, because"
+                                + " max.connections.per.ip.overrides is not set");
     }
 
     /** Why a valid value cannot be set at runtime, as the end of a sentence; empty if it can. */
@@ -126,11 +122,10 @@ public final class BoundKeys {
         return value instanceof HostLimits limits
                 ? limits.names().stream()
                         .findFirst()
-                        .map(
-                                name ->
-                                        "has the host name "
-                                                + name
-                                                + ", and a running node takes only IP addresses")
+                        .map(name ->
+                                "has the host name "
+                                        + name
+                                        + ", and a running node takes only IP addresses")
                 : Optional.empty();
     }
 

@@ -138,14 +138,13 @@ public final class ConfigSources {
         translation.file().forEach(lines);
         List<StartRefusedException> problems =
                 translation.unresolved().stream()
-                        .map(
-                                problem ->
-                                        StartRefusedException.config(
-                                                UNRESOLVED,
-                                                problem,
-                                                "correct Kafka's file, or resolve this in the"
-                                                    + " translation and delete its unresolved line"
-                                                    + " (docs/deploy/migration.md)"))
+                        .map(problem ->
+                                StartRefusedException.config(
+                                        UNRESOLVED,
+                                        problem,
+                                        "correct Kafka's file, or resolve this in the"
+                                                + " translation and delete its unresolved line"
+                                                + " (docs/deploy/migration.md)"))
                         .toList();
         if (!problems.isEmpty()) {
             throw StartRefusedException.all(problems);
@@ -277,28 +276,27 @@ public final class ConfigSources {
             TopicDefaultKeys.ALIASES.forEach(
                     (name, key) -> byVariable.put(ConfigKey.variable(name), key));
             new TreeMap<>(environment)
-                    .forEach(
-                            (variable, text) -> {
-                                ConfigKey<?> key = byVariable.get(variable);
-                                if (key == null && variable.startsWith(VARIABLE_PREFIX)) {
-                                    key = SecurityKeys.ofListenerVariable(variable).orElse(null);
-                                }
-                                if (key != null) {
-                                    String value = text.strip();
-                                    Optional<String> doubt = SettingDoubts.ofVariable(key, value);
-                                    warn(variable, key, value, doubt);
-                                    set(key, text, Origin.ENVIRONMENT, "by " + variable);
-                                } else if (variable.startsWith(VARIABLE_PREFIX)) {
-                                    refuse(
-                                            "UNKNOWN_CONFIG",
-                                            "unknown environment variable "
-                                                    + variable
-                                                    + didYouMean(
-                                                            Suggestion.nearest(
-                                                                    variable, byVariable.keySet())),
-                                            REMOVE_OR_CORRECT);
-                                }
-                            });
+                    .forEach((variable, text) -> {
+                        ConfigKey<?> key = byVariable.get(variable);
+                        if (key == null && variable.startsWith(VARIABLE_PREFIX)) {
+                            key = SecurityKeys.ofListenerVariable(variable).orElse(null);
+                        }
+                        if (key != null) {
+                            String value = text.strip();
+                            Optional<String> doubt = SettingDoubts.ofVariable(key, value);
+                            warn(variable, key, value, doubt);
+                            set(key, text, Origin.ENVIRONMENT, "by " + variable);
+                        } else if (variable.startsWith(VARIABLE_PREFIX)) {
+                            refuse(
+                                    "UNKNOWN_CONFIG",
+                                    "unknown environment variable "
+                                            + variable
+                                            + didYouMean(
+                                                    Suggestion.nearest(
+                                                            variable, byVariable.keySet())),
+                                    REMOVE_OR_CORRECT);
+                        }
+                    });
         }
 
         void addOverrides(List<String> overrides) {
@@ -322,9 +320,8 @@ public final class ConfigSources {
 
         Settings finish() {
             Map<ConfigKey<?>, Object> values = new LinkedHashMap<>();
-            found.forEach(
-                    (key, setting) ->
-                            parse(key, setting.text()).ifPresent(value -> values.put(key, value)));
+            found.forEach((key, setting) ->
+                    parse(key, setting.text()).ifPresent(value -> values.put(key, value)));
             if (!problems.isEmpty()) {
                 throw StartRefusedException.all(problems);
             }

@@ -70,10 +70,8 @@ public final class ContainerSettings {
     public static List<Property> variables(Map<String, String> environment) {
         List<Property> variables = new ArrayList<>();
         new TreeMap<>(environment)
-                .forEach(
-                        (name, value) ->
-                                variables.add(
-                                        new Property(name, value, name, Optional.empty(), value)));
+                .forEach((name, value) ->
+                        variables.add(new Property(name, value, name, Optional.empty(), value)));
         return variables;
     }
 

@@ -75,14 +75,13 @@ public final class EmbeddedSettings {
 
     private static Map<String, String> kafkasAmong(Map<String, String> settings) {
         Map<String, String> kafkas = new TreeMap<>();
-        settings.forEach(
-                (key, value) -> {
-                    boolean listeners = key.equals(LISTENERS) || key.equals(ADVERTISED);
-                    if (listeners ? value.contains("://") : isOnlyKafkas(key)) {
-                        rejectReference(key, value);
-                        kafkas.put(key, value);
-                    }
-                });
+        settings.forEach((key, value) -> {
+            boolean listeners = key.equals(LISTENERS) || key.equals(ADVERTISED);
+            if (listeners ? value.contains("://") : isOnlyKafkas(key)) {
+                rejectReference(key, value);
+                kafkas.put(key, value);
+            }
+        });
         if (kafkas.containsKey(ADVERTISED)) {
             kafkas.putIfAbsent(LISTENERS, kafkas.get(ADVERTISED));
         }

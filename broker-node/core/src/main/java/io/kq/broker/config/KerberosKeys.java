@@ -62,9 +62,8 @@ public final class KerberosKeys {
     private static KerberosName principal(String text) {
         return KerberosName.parse(text)
                 .filter(name -> !name.primary().isEmpty() && !text.contains("*"))
-                .orElseThrow(
-                        () ->
-                                new IllegalArgumentException(
-                                        "is not a principal such as kafka/host@EXAMPLE.COM"));
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "is not a principal such as kafka/host@EXAMPLE.COM"));
     }
 }

@@ -54,10 +54,9 @@ public final class KerberosNames {
             }
             String text =
                     PART.matcher(format)
-                            .replaceAll(
-                                    part ->
-                                            Matcher.quoteReplacement(
-                                                    parts.get(Integer.parseInt(part.group(1)))));
+                            .replaceAll(part ->
+                                    Matcher.quoteReplacement(
+                                            parts.get(Integer.parseInt(part.group(1)))));
             if (filter.isPresent() && !filter.get().matcher(text).matches()) {
                 return Optional.empty();
             }
@@ -115,10 +114,8 @@ public final class KerberosNames {
                 rule.group("format"),
                 Optional.ofNullable(rule.group("filter")).map(KerberosNames::pattern),
                 Optional.ofNullable(rule.group("from"))
-                        .map(
-                                from ->
-                                        substitution(
-                                                from, rule.group("to"), rule.group("all") != null)),
+                        .map(from ->
+                                substitution(from, rule.group("to"), rule.group("all") != null)),
                 Optional.ofNullable(rule.group("letters")).orElse(""));
     }
 
@@ -152,11 +149,10 @@ public final class KerberosNames {
     public Optional<String> nameOf(String principal, String defaultRealm) {
         return KerberosName.parse(principal)
                 .filter(name -> !name.realm().isEmpty())
-                .flatMap(
-                        name ->
-                                rules.stream()
-                                        .flatMap(rule -> rule.apply(name, defaultRealm).stream())
-                                        .findFirst())
+                .flatMap(name ->
+                        rules.stream()
+                                .flatMap(rule -> rule.apply(name, defaultRealm).stream())
+                                .findFirst())
                 .filter(name -> !name.contains("/") && !name.contains("@"));
     }
 }

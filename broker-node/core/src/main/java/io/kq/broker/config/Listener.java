@@ -52,12 +52,11 @@ public record Listener(String key, HostPort address) {
     /** Why it could not be opened. */
     public StartRefusedException refusal(IOException failure) {
         return known(failure)
-                .orElseGet(
-                        () ->
-                                StartRefusedException.failed(
-                                        "LISTENER_FAILED",
-                                        key + "=" + address + " cannot be opened: " + failure,
-                                        "see the cause"));
+                .orElseGet(() ->
+                        StartRefusedException.failed(
+                                "LISTENER_FAILED",
+                                key + "=" + address + " cannot be opened: " + failure,
+                                "see the cause"));
     }
 
     /** The same; empty if the failure has nothing to do with a port. */

@@ -99,11 +99,9 @@ public final class LiveChange {
                                 ErrorCode.UNKNOWN_CONFIG, "Unknown broker setting '" + name + "'.")
                         .with("name", name);
         return inPlaceOfKafkas(name, value)
-                .or(
-                        () ->
-                                Suggestion.nearest(
-                                        name,
-                                        KeyCatalog.ALL.stream().map(ConfigKey::name).toList()))
+                .or(() ->
+                        Suggestion.nearest(
+                                name, KeyCatalog.ALL.stream().map(ConfigKey::name).toList()))
                 .map(near -> unknown.with("suggestion", near))
                 .orElse(unknown);
     }

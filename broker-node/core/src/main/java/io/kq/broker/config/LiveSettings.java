@@ -62,15 +62,14 @@ public final class LiveSettings {
     /** Gives these values to the settings that the node was started without. Idempotent. */
     public synchronized void addDefaults(Map<ConfigKey<?>, String> defaults) {
         Map<ConfigKey<?>, List<Setting>> missing = new HashMap<>();
-        defaults.forEach(
-                (key, text) -> {
-                    Setting set = started.all().get(key);
-                    if (set == null
-                            || started.find(key).isEmpty()
-                            || (set.origin() == Origin.DEFAULT && !set.text().equals(text))) {
-                        missing.put(key, List.of(new Setting(text, Origin.DEFAULT)));
-                    }
-                });
+        defaults.forEach((key, text) -> {
+            Setting set = started.all().get(key);
+            if (set == null
+                    || started.find(key).isEmpty()
+                    || (set.origin() == Origin.DEFAULT && !set.text().equals(text))) {
+                missing.put(key, List.of(new Setting(text, Origin.DEFAULT)));
+            }
+        });
         if (!missing.isEmpty()) {
             started = merged(missing);
             now = merged(changed);
@@ -96,16 +95,15 @@ public final class LiveSettings {
         Settings after = merged(next);
         now = after;
         after.all()
-                .forEach(
-                        (key, setting) -> {
-                            if (!setting.equals(before.all().get(key))) {
-                                LOG.info(
-                                        "Setting changed {}={} origin={}",
-                                        key.name(),
-                                        setting.text(),
-                                        setting.origin());
-                            }
-                        });
+                .forEach((key, setting) -> {
+                    if (!setting.equals(before.all().get(key))) {
+                        LOG.info(
+                                "Setting changed {}={} origin={}",
+                                key.name(),
+                                setting.text(),
+                                setting.origin());
+                    }
+                });
         followers.forEach(follower -> follower.accept(after));
     }
 
@@ -130,12 +128,11 @@ public final class LiveSettings {
         Map<ConfigKey<?>, Setting> texts = new LinkedHashMap<>(started.all());
         Map<ConfigKey<?>, Object> values = new HashMap<>();
         texts.keySet().forEach(key -> started.find(key).ifPresent(v -> values.put(key, v)));
-        over.forEach(
-                (key, settings) -> {
-                    Setting first = settings.get(0);
-                    texts.put(key, first);
-                    values.put(key, key.type().parser().apply(first.text()));
-                });
+        over.forEach((key, settings) -> {
+            Setting first = settings.get(0);
+            texts.put(key, first);
+            values.put(key, key.type().parser().apply(first.text()));
+        });
         return new Settings(texts, values);
     }
 }

@@ -274,12 +274,9 @@ public final class SecurityKeys {
             String name = part.strip();
             mechanisms.add(
                     SaslMechanism.named(name.toUpperCase(Locale.ROOT))
-                            .orElseThrow(
-                                    () ->
-                                            new IllegalArgumentException(
-                                                    "has the unsupported mechanism '"
-                                                            + name
-                                                            + "'")));
+                            .orElseThrow(() ->
+                                    new IllegalArgumentException(
+                                            "has the unsupported mechanism '" + name + "'")));
         }
         return Collections.unmodifiableSet(mechanisms);
     }

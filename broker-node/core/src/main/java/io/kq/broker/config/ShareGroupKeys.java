@@ -285,11 +285,10 @@ public final class ShareGroupKeys {
     /** A default that is outside its own limits, as a message. */
     static Optional<String> conflict(Settings node) {
         return BOUNDED.stream()
-                .flatMap(
-                        one ->
-                                Stream.of(
-                                        exceeds(one.min(), one.value(), node),
-                                        exceeds(one.value(), one.max(), node)))
+                .flatMap(one ->
+                        Stream.of(
+                                exceeds(one.min(), one.value(), node),
+                                exceeds(one.value(), one.max(), node)))
                 .flatMap(Optional::stream)
                 .findFirst();
     }

@@ -118,12 +118,11 @@ public final class TopicDefaultKeys {
     /** The defaults that this node applies, in plain form: all but {@code min.insync.replicas}. */
     public static Map<TopicConfig, String> values(Settings settings) {
         Map<TopicConfig, String> values = new EnumMap<>(TopicConfig.class);
-        BY_CONFIG.forEach(
-                (config, key) -> {
-                    if (config != TopicConfig.MIN_INSYNC_REPLICAS) {
-                        values.put(config, value(config, key, settings));
-                    }
-                });
+        BY_CONFIG.forEach((config, key) -> {
+            if (config != TopicConfig.MIN_INSYNC_REPLICAS) {
+                values.put(config, value(config, key, settings));
+            }
+        });
         return values;
     }
 

@@ -52,11 +52,9 @@ public final class VariablesFile {
             variables.add(variable(parts.group(1), parts.group(2)));
         }
         return variables.stream()
-                        .anyMatch(
-                                one ->
-                                        one.key().matches("(KAFKA|KQ)_.*")
-                                                || ImageVariables.configuresBroker(
-                                                        one.key(), one.value()))
+                        .anyMatch(one ->
+                                one.key().matches("(KAFKA|KQ)_.*")
+                                        || ImageVariables.configuresBroker(one.key(), one.value()))
                 ? variables
                 : List.of();
     }

@@ -80,29 +80,26 @@ public final class ClientWatch {
         var _ =
                 scans.run(() -> isOutage(voter.get()))
                         .thenCompose(outage -> sample(voter.get(), outage))
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        Bugs.reportIfBug(
-                                                "Failed to check the progress of groups", failure);
-                                    }
-                                    timers.schedule(
-                                            starting ? STARTING_INTERVAL : INTERVAL,
-                                            () -> run(scans, timers));
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                Bugs.reportIfBug("Failed to check the progress of groups", failure);
+                            }
+                            timers.schedule(
+                                    starting ? STARTING_INTERVAL : INTERVAL,
+                                    () -> run(scans, timers));
+                        });
     }
 
     private CompletableFuture<Void> sample(Coordination voter, boolean outage) {
         voter.shardStatuses()
-                .forEach(
-                        (shard, status) -> {
-                            // A shard's first term is no failover.
-                            if (status.leaderId() == nodeId
-                                    && status.term() > ledTerms.getOrDefault(shard, 1L)) {
-                                ledTerms.put(shard, status.term());
-                                findings.tookOver(now());
-                            }
-                        });
+                .forEach((shard, status) -> {
+                    // A shard's first term is no failover.
+                    if (status.leaderId() == nodeId
+                            && status.term() > ledTerms.getOrDefault(shard, 1L)) {
+                        ledTerms.put(shard, status.term());
+                        findings.tookOver(now());
+                    }
+                });
         return activity(voter).thenAccept(groups -> findings.sample(now(), outage, groups));
     }
 

@@ -2,8 +2,8 @@ package io.kq.broker.health;
 
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**

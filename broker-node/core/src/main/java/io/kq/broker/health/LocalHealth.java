@@ -126,13 +126,12 @@ public record LocalHealth(
                 status.leaderId(),
                 status.term(),
                 status.voters().stream()
-                        .map(
-                                one ->
-                                        new RaftView.Member(
-                                                one.nodeId(),
-                                                one.voter().directoryId(),
-                                                one.up(),
-                                                one.lag()))
+                        .map(one ->
+                                new RaftView.Member(
+                                        one.nodeId(),
+                                        one.voter().directoryId(),
+                                        one.up(),
+                                        one.lag()))
                         .toList());
     }
 }

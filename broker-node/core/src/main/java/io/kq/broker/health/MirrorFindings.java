@@ -5,8 +5,8 @@ import io.kq.protocol.mirror.MirrorDescription;
 import io.kq.protocol.mirror.MirrorLink;
 import io.kq.protocol.mirror.MirrorPartition;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,15 +64,14 @@ public final class MirrorFindings {
                             "kq mirror resync " + mirror.name() + " --topic TOPIC"));
         }
         failure(mirror, syncingFor)
-                .ifPresent(
-                        what ->
-                                findings.add(
-                                        Finding.of(
-                                                FindingKind.MIRROR_FAILING,
-                                                1,
-                                                subject + what,
-                                                "A failover would lose what is not copied.",
-                                                describe)));
+                .ifPresent(what ->
+                        findings.add(
+                                Finding.of(
+                                        FindingKind.MIRROR_FAILING,
+                                        1,
+                                        subject + what,
+                                        "A failover would lose what is not copied.",
+                                        describe)));
         if (late > 0) {
             findings.add(
                     Finding.of(

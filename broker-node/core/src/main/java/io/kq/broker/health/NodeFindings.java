@@ -26,10 +26,8 @@ final class NodeFindings {
         Map<Integer, Unreachable> unreachable = new HashMap<>();
         facts.reports()
                 .values()
-                .forEach(
-                        report ->
-                                report.details()
-                                        .ifPresent(own -> unreachable.putAll(own.unreachable())));
+                .forEach(report ->
+                        report.details().ifPresent(own -> unreachable.putAll(own.unreachable())));
         for (BrokerImage broker : facts.image().allBrokers()) {
             int id = broker.id();
             Unreachable cause = unreachable.get(id);
@@ -118,14 +116,13 @@ final class NodeFindings {
             }
         }
         report.details()
-                .ifPresent(
-                        details -> {
-                            details.brokenCodecs()
-                                    .forEach((name, why) -> findings.add(codec(id, name, why)));
-                            if (details.openingLogCount() > 0) {
-                                findings.add(opening(id, details.openingLogCount()));
-                            }
-                        });
+                .ifPresent(details -> {
+                    details.brokenCodecs()
+                            .forEach((name, why) -> findings.add(codec(id, name, why)));
+                    if (details.openingLogCount() > 0) {
+                        findings.add(opening(id, details.openingLogCount()));
+                    }
+                });
         return findings;
     }
 

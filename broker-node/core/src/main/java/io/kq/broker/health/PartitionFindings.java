@@ -53,13 +53,12 @@ final class PartitionFindings {
             replicas.addAll(state.replicas());
             boolean led = state.hasLeader() && !facts.unresponsive().contains(state.leader());
             anyOffline |= !led;
-            needed.forEach(
-                    node -> {
-                        nodes.add(node);
-                        if (led) {
-                            following.add(node);
-                        }
-                    });
+            needed.forEach(node -> {
+                nodes.add(node);
+                if (led) {
+                    following.add(node);
+                }
+            });
             if (visible.size() < Phrases.NAMES_MAX
                     && facts.topicVisible().test(partition.topic())) {
                 visible.add(partition);
@@ -301,11 +300,10 @@ final class PartitionFindings {
                             + " leader");
         }
         List<Integer> fetching =
-                tally.nodes(
-                        node ->
-                                facts.isUp(node)
-                                        && facts.image().isActive(node)
-                                        && tally.following.contains(node));
+                tally.nodes(node ->
+                        facts.isUp(node)
+                                && facts.image().isActive(node)
+                                && tally.following.contains(node));
         List<Integer> faulty = fetching.stream().filter(this::hasStorageFault).toList();
         if (!faulty.isEmpty()) {
             steps.add(

@@ -47,34 +47,28 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                                 reason(status.partition(), hold)));
             }
         }
-        full.forEach(
-                (partition, hold) ->
-                        found.add(
-                                new QueueProblem(
-                                        hold.name(),
-                                        FindingKind.JOBS_FILL_PARTITION,
-                                        1,
-                                        reason(partition, hold))));
+        full.forEach((partition, hold) ->
+                found.add(
+                        new QueueProblem(
+                                hold.name(),
+                                FindingKind.JOBS_FILL_PARTITION,
+                                1,
+                                reason(partition, hold))));
         for (ShareReport one : shares) {
             long waiting = one.backlog().archiving();
             one.deadLetterProblem()
-                    .ifPresent(
-                            why ->
-                                    found.add(
-                                            new QueueProblem(
-                                                    one.groupId(),
-                                                    FindingKind.DEAD_LETTERS_FAILING,
-                                                    waiting,
-                                                    why)));
+                    .ifPresent(why ->
+                            found.add(
+                                    new QueueProblem(
+                                            one.groupId(),
+                                            FindingKind.DEAD_LETTERS_FAILING,
+                                            waiting,
+                                            why)));
             one.stall()
-                    .ifPresent(
-                            why ->
-                                    found.add(
-                                            new QueueProblem(
-                                                    one.groupId(),
-                                                    FindingKind.QUEUE_STALLED,
-                                                    1,
-                                                    why)));
+                    .ifPresent(why ->
+                            found.add(
+                                    new QueueProblem(
+                                            one.groupId(), FindingKind.QUEUE_STALLED, 1, why)));
             for (ShareNotice notice : one.notices()) {
                 found.add(new QueueProblem(one.groupId(), kindOf(notice), 1, notice.reason()));
             }
@@ -140,16 +134,14 @@ public record QueueProblem(String groupId, FindingKind kind, long count, String 
                 WORD.matcher(reason)
                         .results()
                         .map(MatchResult::group)
-                        .flatMap(
-                                word ->
-                                        Stream.of(
-                                                word,
-                                                word.replaceFirst("\\.$", ""),
-                                                word.replaceFirst("-\\d+\\.?$", "")))
-                        .filter(
-                                name ->
-                                        name.equals(deadLetterTopic)
-                                                || facts.image().topic(name).isPresent())
+                        .flatMap(word ->
+                                Stream.of(
+                                        word,
+                                        word.replaceFirst("\\.$", ""),
+                                        word.replaceFirst("-\\d+\\.?$", "")))
+                        .filter(name ->
+                                name.equals(deadLetterTopic)
+                                        || facts.image().topic(name).isPresent())
                         .filter(name -> !name.isEmpty())
                         .allMatch(facts.topicVisible());
         return isVisible

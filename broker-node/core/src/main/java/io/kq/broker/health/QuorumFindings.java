@@ -1,7 +1,7 @@
 package io.kq.broker.health;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -24,23 +24,19 @@ final class QuorumFindings {
         List<Finding> findings = new ArrayList<>();
         List<Integer> isolated =
                 facts.reports().keySet().stream()
-                        .filter(
-                                id ->
-                                        facts.details(id)
-                                                .filter(d -> d.controllerId() < 0)
-                                                .isPresent())
+                        .filter(id ->
+                                facts.details(id).filter(d -> d.controllerId() < 0).isPresent())
                         .toList();
         if (!isolated.isEmpty()) {
             findings.add(isolated(isolated));
         }
         quorum.down().forEach(voter -> findings.add(down(facts, quorum, voter)));
         quorum.lags()
-                .forEach(
-                        (voter, lag) -> {
-                            if (lag > LAG_MAX && quorum.up().contains(voter)) {
-                                findings.add(lagging(voter, lag));
-                            }
-                        });
+                .forEach((voter, lag) -> {
+                    if (lag > LAG_MAX && quorum.up().contains(voter)) {
+                        findings.add(lagging(voter, lag));
+                    }
+                });
         int voters = quorum.voters().size();
         if (voters == 1 && facts.image().brokers().size() >= BROKERS_FOR_REDUNDANCY) {
             findings.add(singleVoter(facts, quorum.voters().get(0)));

@@ -61,10 +61,8 @@ public record RaftGroupHealth(
         boolean allKnown =
                 facts.image().voters().voters().stream()
                         .map(VoterSet.Voter::nodeId)
-                        .allMatch(
-                                id ->
-                                        facts.details(id).isPresent()
-                                                || facts.unresponsive().contains(id));
+                        .allMatch(id ->
+                                facts.details(id).isPresent() || facts.unresponsive().contains(id));
         return allKnown
                 ? Optional.of(merge(facts, List.of(fromImage(facts, shard, -1))))
                 : Optional.empty();
@@ -73,10 +71,8 @@ public record RaftGroupHealth(
     /** Newest term first. A member that is still joining knows no voters and is left out. */
     private static List<Seen> views(HealthFacts facts, int group) {
         return facts.reports().values().stream()
-                .flatMap(
-                        report ->
-                                report.view(group).stream()
-                                        .map(view -> new Seen(report.nodeId(), view)))
+                .flatMap(report ->
+                        report.view(group).stream().map(view -> new Seen(report.nodeId(), view)))
                 .filter(seen -> !seen.view().voters().isEmpty())
                 .sorted(Comparator.comparingLong((Seen seen) -> seen.view().term()).reversed())
                 .toList();
@@ -95,11 +91,10 @@ public record RaftGroupHealth(
                 views.stream()
                         .filter(Seen::byLeader)
                         .findFirst()
-                        .or(
-                                () ->
-                                        views.stream()
-                                                .filter(seen -> namesLeader(facts, seen))
-                                                .findFirst());
+                        .or(() ->
+                                views.stream()
+                                        .filter(seen -> namesLeader(facts, seen))
+                                        .findFirst());
         Seen best = led.orElse(views.get(0));
         RaftView view = best.view();
         List<Integer> voters = ids(view, voter -> true);

@@ -50,17 +50,15 @@ public final class ReplicationWatch {
     public void run(Scans scans, EventLoop timers) {
         var _ =
                 scans.run(this::sample)
-                        .whenComplete(
-                                (age, failure) -> {
-                                    if (failure == null) {
-                                        oldest = age;
-                                    } else {
-                                        Bugs.reportIfBug(
-                                                "Failed to check the progress of replication",
-                                                failure);
-                                    }
-                                    timers.schedule(INTERVAL, () -> run(scans, timers));
-                                });
+                        .whenComplete((age, failure) -> {
+                            if (failure == null) {
+                                oldest = age;
+                            } else {
+                                Bugs.reportIfBug(
+                                        "Failed to check the progress of replication", failure);
+                            }
+                            timers.schedule(INTERVAL, () -> run(scans, timers));
+                        });
     }
 
     private Optional<WorkAge> sample() {

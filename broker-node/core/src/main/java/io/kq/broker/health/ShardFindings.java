@@ -26,10 +26,9 @@ final class ShardFindings {
         for (RaftGroupHealth shard : shards) {
             kindOf(shard, quorum)
                     .map(kind -> new Fault(kind, shard.voters(), shard.down(), shard.retired()))
-                    .ifPresent(
-                            fault ->
-                                    faults.computeIfAbsent(fault, first -> new ArrayList<>())
-                                            .add(shard.group()));
+                    .ifPresent(fault ->
+                            faults.computeIfAbsent(fault, first -> new ArrayList<>())
+                                    .add(shard.group()));
         }
         List<Finding> findings = new ArrayList<>();
         faults.forEach((fault, numbers) -> findings.add(finding(fault, numbers, quorum)));

@@ -60,15 +60,14 @@ final class ServiceKeys {
                 .filter(claim -> nowNanos - claim.atNanos() < CLAIM_LIFETIME.toNanos())
                 .map(Claim::ticket)
                 .filter(this::isNewer)
-                .map(
-                        ticket ->
-                                "clients have tickets for key version "
-                                        + ticket.keyVersion()
-                                        + " of "
-                                        + ticket.service()
-                                        + ", but the keytab "
-                                        + rules.keytab()
-                                        + " has only older ones");
+                .map(ticket ->
+                        "clients have tickets for key version "
+                                + ticket.keyVersion()
+                                + " of "
+                                + ticket.service()
+                                + ", but the keytab "
+                                + rules.keytab()
+                                + " has only older ones");
     }
 
     private boolean isNewer(TicketLabel ticket) {

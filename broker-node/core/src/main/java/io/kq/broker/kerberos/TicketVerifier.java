@@ -159,11 +159,7 @@ public final class TicketVerifier {
                 Optional.ofNullable(reply).map(Base64.getEncoder()::encodeToString));
     }
 
-    private <T> T verify(
-            byte[] token,
-            String address,
-            TicketBudget budget,
-            Callable<T> action) {
+    private <T> T verify(byte[] token, String address, TicketBudget budget, Callable<T> action) {
         List<KerberosKey> current = keys.current();
         if (current.isEmpty()) {
             throw warned(

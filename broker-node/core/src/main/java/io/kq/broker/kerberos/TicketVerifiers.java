@@ -77,11 +77,10 @@ public final class TicketVerifiers implements AutoCloseable {
         boolean isInsecure = settings.get(NodeKeys.SECURITY_INSECURE);
         return listeners.all().stream()
                 .filter(listener -> listener.logins().sasl().acceptsTickets())
-                .anyMatch(
-                        listener ->
-                                isInsecure
-                                        || (listener.tls().isEmpty()
-                                                && listeners.clients().contains(listener)));
+                .anyMatch(listener ->
+                        isInsecure
+                                || (listener.tls().isEmpty()
+                                        && listeners.clients().contains(listener)));
     }
 
     private static UsedTokens usedTokens(Path file) {

@@ -16,11 +16,10 @@ public record CertificateNaming(String source, Function<PeerCertificate, Optiona
 
     static CertificateNaming of(ListenerSettings settings) {
         return settings.find(SecurityKeys.PRINCIPAL_RULES)
-                .map(
-                        rules ->
-                                new CertificateNaming(
-                                        "name under " + SecurityKeys.PRINCIPAL_RULES.name(),
-                                        certificate -> rules.nameOf(certificate.subject())))
+                .map(rules ->
+                        new CertificateNaming(
+                                "name under " + SecurityKeys.PRINCIPAL_RULES.name(),
+                                certificate -> rules.nameOf(certificate.subject())))
                 .orElseGet(() -> ofPart(settings.node().get(AccessKeys.AUTH_CERTIFICATE_NAME)));
     }
 

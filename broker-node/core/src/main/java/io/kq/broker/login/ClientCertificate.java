@@ -32,15 +32,14 @@ record ClientCertificate(
         }
         Optional<ClientCertificate> found =
                 PeerCertificate.of(session)
-                        .map(
-                                peer ->
-                                        new ClientCertificate(
-                                                rules.naming()
-                                                        .flatMap(by -> by.name().apply(peer))
-                                                        .flatMap(CallerName::of),
-                                                trust.test(session),
-                                                rules.hasNodeTrust() && !peer.nodeIds().isEmpty(),
-                                                peer.endsAtMillis()));
+                        .map(peer ->
+                                new ClientCertificate(
+                                        rules.naming()
+                                                .flatMap(by -> by.name().apply(peer))
+                                                .flatMap(CallerName::of),
+                                        trust.test(session),
+                                        rules.hasNodeTrust() && !peer.nodeIds().isEmpty(),
+                                        peer.endsAtMillis()));
         session.putValue(CACHE_KEY, new Cached(trust, found));
         return found;
     }

@@ -98,9 +98,8 @@ public final class FirstUsers {
             }
             String place = InputException.place(file.name(), line.number());
             doubts(user, text.substring(equals + 1))
-                    .forEach(
-                            doubt ->
-                                    warnings.add("bootstrap users, " + place + ": " + doubt + "."));
+                    .forEach(doubt ->
+                            warnings.add("bootstrap users, " + place + ": " + doubt + "."));
             if (passwords.size() > COUNT_MAX) {
                 throw file.problem(line.number(), "there are more than " + COUNT_MAX + " users");
             }
@@ -145,10 +144,8 @@ public final class FirstUsers {
 
     private static List<ScramCredential> hashed(String password) {
         return Arrays.stream(ScramMechanism.values())
-                .map(
-                        one ->
-                                ScramCredential.ofPassword(
-                                        one, password, ScramCredential.ITERATIONS_MIN))
+                .map(one ->
+                        ScramCredential.ofPassword(one, password, ScramCredential.ITERATIONS_MIN))
                 .toList();
     }
 }

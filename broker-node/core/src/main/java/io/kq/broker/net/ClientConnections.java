@@ -95,13 +95,8 @@ public final class ClientConnections implements ConnectionGate {
         HostLimits started = overrides(settings.started());
         Map<String, Integer> resolved = overrides;
         // Only the started value can have names, which must not be resolved on this thread.
-        settings.follow(
-                now ->
-                        apply(
-                                now,
-                                overrides(now).equals(started)
-                                        ? resolved
-                                        : overrides(now).byHost()));
+        settings.follow(now ->
+                apply(now, overrides(now).equals(started) ? resolved : overrides(now).byHost()));
     }
 
     /** The gate of one client listener, which also applies the rates. */
@@ -133,14 +128,13 @@ public final class ClientConnections implements ConnectionGate {
         public Optional<String> admit(SocketAddress from) {
             String address = address(from);
             return rates.exceededQuota(listener, address, quotas.get(), clock.nanoTime())
-                    .map(
-                            quota ->
-                                    reject(
-                                            "too many new connections from "
-                                                    + address
-                                                    + " (connection_creation_rate="
-                                                    + Quota.text(quota)
-                                                    + ")"))
+                    .map(quota ->
+                            reject(
+                                    "too many new connections from "
+                                            + address
+                                            + " (connection_creation_rate="
+                                            + Quota.text(quota)
+                                            + ")"))
                     .or(() -> ClientConnections.this.admit(from));
         }
 

@@ -133,16 +133,11 @@ final class ConnectionRates {
         addressQuotas.clear();
         newest.quotas()
                 .filter(quota -> quota.name().equals(QuotaKind.CONNECTION_CREATION_RATE.key()))
-                .forEach(
-                        quota ->
-                                quota.entity()
-                                        .ip()
-                                        .map(ip -> Hosts.address(ip).orElse(ip))
-                                        .ifPresent(
-                                                address ->
-                                                        addressQuotas.merge(
-                                                                address,
-                                                                quota.value(),
-                                                                Math::min)));
+                .forEach(quota ->
+                        quota.entity()
+                                .ip()
+                                .map(ip -> Hosts.address(ip).orElse(ip))
+                                .ifPresent(address ->
+                                        addressQuotas.merge(address, quota.value(), Math::min)));
     }
 }

@@ -87,22 +87,20 @@ public final class ListenerTls {
         this.isHttp = isHttp;
         this.certificate =
                 rules.certificate()
-                        .map(
-                                source ->
-                                        load(
-                                                source,
-                                                () ->
-                                                        ServerCertificate.read(
-                                                                source.files(), rules.secrets())));
+                        .map(source ->
+                                load(
+                                        source,
+                                        () ->
+                                                ServerCertificate.read(
+                                                        source.files(), rules.secrets())));
         this.ownTrust =
                 rules.trust()
-                        .map(
-                                source ->
-                                        load(
-                                                source,
-                                                () ->
-                                                        TlsCredentials.ofTrustStore(
-                                                                source.files(), rules.secrets())));
+                        .map(source ->
+                                load(
+                                        source,
+                                        () ->
+                                                TlsCredentials.ofTrustStore(
+                                                        source.files(), rules.secrets())));
         this.trust = ownTrust.or(() -> node);
         KeyManager keys =
                 certificate

@@ -119,13 +119,11 @@ public final class NodeTls {
     private static Path path(Settings settings, ConfigKey<String> key) {
         return Path.of(
                 settings.find(key)
-                        .orElseThrow(
-                                () ->
-                                        StartRefusedException.config(
-                                                "MISSING_CONFIG",
-                                                key.name()
-                                                        + " is not set, but other tls settings are",
-                                                "set tls.cert, tls.key and tls.ca, or none")));
+                        .orElseThrow(() ->
+                                StartRefusedException.config(
+                                        "MISSING_CONFIG",
+                                        key.name() + " is not set, but other tls settings are",
+                                        "set tls.cert, tls.key and tls.ca, or none")));
     }
 
     /** For the Raft port, which has gRPC of its own. */

@@ -52,15 +52,14 @@ public record PortTls(
             boolean mayUseNative,
             Optional<NodeTls> node) {
         return listener.tls()
-                .map(
-                        rules ->
-                                new ListenerTls(
-                                        listener.name(),
-                                        rules,
-                                        listener.logins().certificates().demand(),
-                                        isHttp,
-                                        mayUseNative,
-                                        node.map(NodeTls::credentials)));
+                .map(rules ->
+                        new ListenerTls(
+                                listener.name(),
+                                rules,
+                                listener.logins().certificates().demand(),
+                                isHttp,
+                                mayUseNative,
+                                node.map(NodeTls::credentials)));
     }
 
     /** Empty: that client listener has no TLS. */

@@ -98,13 +98,12 @@ final class OffsetsFormat {
                                     }
                                 });
         return settled.filter(generation -> image.group().epoch() > 0)
-                .map(
-                        generation -> {
-                            byte[] whole = groupValue(image, generation, generation.members());
-                            return whole.length <= GROUP_BYTES_MAX
-                                    ? whole
-                                    : groupValue(image, generation, List.of());
-                        });
+                .map(generation -> {
+                    byte[] whole = groupValue(image, generation, generation.members());
+                    return whole.length <= GROUP_BYTES_MAX
+                            ? whole
+                            : groupValue(image, generation, List.of());
+                });
     }
 
     private static Optional<Generation> generation(ClassicGroup group) {
@@ -115,18 +114,16 @@ final class OffsetsFormat {
         }
         List<Member> members =
                 group.members().values().stream()
-                        .map(
-                                member ->
-                                        new Member(
-                                                member.id(),
-                                                member.instanceId(),
-                                                member.clientId(),
-                                                member.clientHost(),
-                                                member.timeouts(),
-                                                member.metadata(status.protocolName()),
-                                                group.assignments()
-                                                        .getOrDefault(
-                                                                member.id(), OpaqueBytes.EMPTY)))
+                        .map(member ->
+                                new Member(
+                                        member.id(),
+                                        member.instanceId(),
+                                        member.clientId(),
+                                        member.clientHost(),
+                                        member.timeouts(),
+                                        member.metadata(status.protocolName()),
+                                        group.assignments()
+                                                .getOrDefault(member.id(), OpaqueBytes.EMPTY)))
                         .toList();
         return Optional.of(
                 new Generation(
@@ -154,15 +151,11 @@ final class OffsetsFormat {
         MemberInfo info = member.info();
         List<TopicPartition> assigned =
                 member.assigned().keySet().stream()
-                        .flatMap(
-                                one ->
-                                        topicNames
-                                                .apply(one.topicId())
-                                                .map(
-                                                        topic ->
-                                                                new TopicPartition(
-                                                                        topic, one.partition()))
-                                                .stream())
+                        .flatMap(one ->
+                                topicNames
+                                        .apply(one.topicId())
+                                        .map(topic -> new TopicPartition(topic, one.partition()))
+                                        .stream())
                         .toList();
         Set<String> topics = new TreeSet<>(info.subscription().topicNames());
         assigned.forEach(partition -> topics.add(partition.topic()));

@@ -56,9 +56,8 @@ final class ShardDiff {
         String id = group.group().id();
         List<OffsetsRecord> records = new ArrayList<>();
         group.offsets()
-                .forEach(
-                        (partition, offset) ->
-                                commit(id, partition, offset).ifPresent(records::add));
+                .forEach((partition, offset) ->
+                        commit(id, partition, offset).ifPresent(records::add));
         records.removeIf(log::keep);
         // During a rebalance the record of the last generation stays.
         OffsetsRecord metadata =
@@ -92,28 +91,22 @@ final class ShardDiff {
         }
         if (after.group(id).isEmpty()) {
             before.group(id)
-                    .ifPresent(
-                            gone ->
-                                    records.add(
-                                            new OffsetsRecord(OffsetsFormat.groupKey(id), null)));
+                    .ifPresent(gone ->
+                            records.add(new OffsetsRecord(OffsetsFormat.groupKey(id), null)));
         } else if (!isSame(was.group(), is.group())) {
             OffsetsFormat.groupValue(is, topicNames)
-                    .filter(
-                            value ->
-                                    !Arrays.equals(
-                                            value,
-                                            OffsetsFormat.groupValue(was, topicNames).orElse(null)))
-                    .ifPresent(
-                            value ->
-                                    records.add(
-                                            new OffsetsRecord(OffsetsFormat.groupKey(id), value)));
+                    .filter(value ->
+                            !Arrays.equals(
+                                    value, OffsetsFormat.groupValue(was, topicNames).orElse(null)))
+                    .ifPresent(value ->
+                            records.add(new OffsetsRecord(OffsetsFormat.groupKey(id), value)));
         }
         return records;
     }
 
     /** Images share what has not changed. */
     @SuppressWarnings("ReferenceEquality")
-private static boolean isSame(Object one, Object other) {
+    private static boolean isSame(Object one, Object other) {
         return one == other;
     }
 
@@ -129,42 +122,35 @@ private static boolean isSame(Object one, Object other) {
                 deleted.add(new TopicPartition(topic, partition.partition()));
             }
         }
-        is.forEach(
-                (partition, offset) -> {
-                    if (!deleted.isEmpty()) {
-                        // The key may belong to a new topic with the name of a deleted one by now.
-                        topicNames
-                                .apply(partition.topicId())
-                                .ifPresent(
-                                        topic ->
-                                                deleted.remove(
-                                                        new TopicPartition(
-                                                                topic, partition.partition())));
-                    }
-                    if (!offset.equals(was.get(partition))) {
-                        Optional<OffsetsRecord> commit = commit(group, partition, offset);
-                        commit.ifPresent(records::add);
-                        incomplete |= commit.isEmpty();
-                    }
-                });
-        deleted.forEach(
-                one ->
-                        records.add(
-                                new OffsetsRecord(
-                                        OffsetsFormat.offsetKey(
-                                                group, one.topic(), one.partition()),
-                                        null)));
+        is.forEach((partition, offset) -> {
+            if (!deleted.isEmpty()) {
+                // The key may belong to a new topic with the name of a deleted one by now.
+                topicNames
+                        .apply(partition.topicId())
+                        .ifPresent(topic ->
+                                deleted.remove(new TopicPartition(topic, partition.partition())));
+            }
+            if (!offset.equals(was.get(partition))) {
+                Optional<OffsetsRecord> commit = commit(group, partition, offset);
+                commit.ifPresent(records::add);
+                incomplete |= commit.isEmpty();
+            }
+        });
+        deleted.forEach(one ->
+                records.add(
+                        new OffsetsRecord(
+                                OffsetsFormat.offsetKey(group, one.topic(), one.partition()),
+                                null)));
     }
 
     private Optional<OffsetsRecord> commit(
             String group, TopicIdPartition partition, CommittedOffset offset) {
         Optional<String> name = topicNames.apply(partition.topicId());
         name.ifPresent(topic -> published.put(partition.topicId(), topic));
-        return name.map(
-                topic ->
-                        new OffsetsRecord(
-                                OffsetsFormat.offsetKey(group, topic, partition.partition()),
-                                OffsetsFormat.offsetValue(offset)));
+        return name.map(topic ->
+                new OffsetsRecord(
+                        OffsetsFormat.offsetKey(group, topic, partition.partition()),
+                        OffsetsFormat.offsetValue(offset)));
     }
 
     /**

@@ -258,9 +258,8 @@ final class ShardExport {
     private <T> void call(CompletableFuture<T> call, Consumer<T> next) {
         busy = true;
         var _ =
-                call.whenComplete(
-                        (result, failure) ->
-                                environment.loop().submit(() -> completed(result, failure, next)));
+                call.whenComplete((result, failure) ->
+                        environment.loop().submit(() -> completed(result, failure, next)));
     }
 
     private <T> void completed(@Nullable T result, @Nullable Throwable failure, Consumer<T> next) {

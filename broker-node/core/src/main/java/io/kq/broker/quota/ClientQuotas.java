@@ -110,10 +110,9 @@ public final class ClientQuotas {
     /** Forgets who owes nothing any more. To be done now and then. */
     public void sweep() {
         accounts.keySet()
-                .forEach(
-                        payer ->
-                                accounts.computeIfPresent(
-                                        payer, (key, known) -> isOfUse(known) ? known : null));
+                .forEach(payer ->
+                        accounts.computeIfPresent(
+                                payer, (key, known) -> isOfUse(known) ? known : null));
     }
 
     private boolean isOfUse(Account account) {

@@ -91,7 +91,7 @@ public final class Spender implements AutoCloseable {
 
     /** The quotas are one object until they change: no message pays for looking into them. */
     @SuppressWarnings("ReferenceEquality")
-private static boolean isSame(Object one, Object other) {
+    private static boolean isSame(Object one, Object other) {
         return one == other;
     }
 

@@ -43,10 +43,9 @@ public record Denial(
     public static Optional<ResourceType> resourceType(RejectedException error) {
         return error.code() == ErrorCode.PERMISSION_DENIED
                 ? Optional.ofNullable(error.metadata().get(RESOURCE_TYPE))
-                        .map(
-                                name ->
-                                        KnownValues.find(ResourceType.class, name)
-                                                .orElse(ResourceType.UNKNOWN))
+                        .map(name ->
+                                KnownValues.find(ResourceType.class, name)
+                                        .orElse(ResourceType.UNKNOWN))
                 : Optional.empty();
     }
 

@@ -95,12 +95,11 @@ public final class MutationQuota {
             throw exceeded.get();
         }
         return change.get()
-                .whenComplete(
-                        (value, failure) -> {
-                            if (failure != null) {
-                                refund(partitionCount, failure);
-                            }
-                        });
+                .whenComplete((value, failure) -> {
+                    if (failure != null) {
+                        refund(partitionCount, failure);
+                    }
+                });
     }
 
     /**

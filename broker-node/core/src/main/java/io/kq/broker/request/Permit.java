@@ -27,7 +27,7 @@ public final class Permit {
      * @throws io.kq.protocol.RejectedException as {@link RequestContext#require}
      */
     @SuppressWarnings("ReferenceEquality")
-public void require() {
+    public void require() {
         Object now = context.aclVersion();
         if (now != version) {
             context.require(operation, resource);

@@ -370,13 +370,12 @@ public final class RequestContext {
             return outcome;
         }
         // A dependent stage is skipped if it is cancelled, so the caller gets a copy.
-        return outcome.whenComplete(
-                        (value, failure) ->
-                                audit(
-                                        change,
-                                        failure == null
-                                                ? Change.result(itemResults.apply(value))
-                                                : Change.result(failure)))
+        return outcome.whenComplete((value, failure) ->
+                        audit(
+                                change,
+                                failure == null
+                                        ? Change.result(itemResults.apply(value))
+                                        : Change.result(failure)))
                 .copy();
     }
 

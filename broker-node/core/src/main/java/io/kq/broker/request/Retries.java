@@ -75,14 +75,13 @@ public final class Retries<A> {
             attempt = CompletableFuture.failedFuture(e);
         }
         var _ =
-                attempt.whenComplete(
-                        (response, failure) -> {
-                            if (failure == null) {
-                                result.complete(response);
-                            } else {
-                                onFailure(failure);
-                            }
-                        });
+                attempt.whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        result.complete(response);
+                    } else {
+                        onFailure(failure);
+                    }
+                });
     }
 
     private void onFailure(Throwable failure) {

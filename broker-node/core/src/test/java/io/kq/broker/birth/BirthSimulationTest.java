@@ -169,12 +169,10 @@ class BirthSimulationTest {
         }
         assertThat(world.nodes)
                 .as("-Dkq.seed=" + seed)
-                .allSatisfy(
-                        node ->
-                                assertThat(node.settled)
-                                        .isNotNull()
-                                        .isCompletedWithValueMatching(
-                                                DirectoryIdentity::hasCluster));
+                .allSatisfy(node ->
+                        assertThat(node.settled)
+                                .isNotNull()
+                                .isCompletedWithValueMatching(DirectoryIdentity::hasCluster));
         assertThat(world.clustersSeen).as("-Dkq.seed=" + seed).hasSize(1);
     }
 }

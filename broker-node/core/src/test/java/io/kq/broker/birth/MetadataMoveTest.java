@@ -80,10 +80,8 @@ class MetadataMoveTest {
             assertLogsIn(data.resolveSibling(next), data);
             try (Stream<Path> all = Files.walk(root.resolve(Integer.toString(steps)))) {
                 assertThat(
-                                all.filter(
-                                        file ->
-                                                file.endsWith("log_1")
-                                                        || file.endsWith("voter-marks")))
+                                all.filter(file ->
+                                        file.endsWith("log_1") || file.endsWith("voter-marks")))
                         .hasSize(2);
             }
         }

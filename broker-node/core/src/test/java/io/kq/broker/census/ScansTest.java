@@ -34,10 +34,9 @@ class ScansTest {
     @Test
     void aFullQueueRejectsAScanAsOverloaded() {
         Scans scans =
-                new Scans(
-                        task -> {
-                            throw new RejectedExecutionException();
-                        });
+                new Scans(task -> {
+                    throw new RejectedExecutionException();
+                });
 
         assertThatThrownBy(() -> scans.run(() -> "never").join())
                 .cause()

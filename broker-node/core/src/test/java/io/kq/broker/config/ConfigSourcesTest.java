@@ -261,13 +261,12 @@ class ConfigSourcesTest {
     @Test
     void missingFileIsRefused() {
         assertThat(
-                        refusal(
-                                () ->
-                                        ConfigSources.ofNode()
-                                                .read(
-                                                        Optional.of(directory.resolve("none")),
-                                                        Map.of(),
-                                                        List.of())))
+                        refusal(() ->
+                                ConfigSources.ofNode()
+                                        .read(
+                                                Optional.of(directory.resolve("none")),
+                                                Map.of(),
+                                                List.of())))
                 .hasMessageContaining("does not exist");
     }
 
@@ -293,10 +292,8 @@ class ConfigSourcesTest {
 
     @Test
     void strictJobHoldsAreSetOnlyForTheWholeCluster() {
-        assertThatThrownBy(
-                        () ->
-                                readWithWarnings(
-                                        "group.share.retention.strict.enable=true", Map.of()))
+        assertThatThrownBy(() ->
+                        readWithWarnings("group.share.retention.strict.enable=true", Map.of()))
                 .isInstanceOf(StartRefusedException.class)
                 .hasMessageContaining("only the cluster's value applies");
     }

@@ -54,10 +54,8 @@ class UpgradeNotesTest {
     void everyChangedDefaultIsAValidValue() {
         assertThat(KeyCatalog.WITH_CHANGED_DEFAULT)
                 .isNotEmpty()
-                .allSatisfy(
-                        key ->
-                                assertThat(key.type().parser().apply(change(key).value()))
-                                        .isNotNull());
+                .allSatisfy(key ->
+                        assertThat(key.type().parser().apply(change(key).value())).isNotNull());
     }
 
     private static DefaultChange change(ConfigKey<?> key) {
@@ -80,21 +78,14 @@ class UpgradeNotesTest {
     private static Stream<List<String>> behaviors() {
         return Stream.of(ChangedDefault.values())
                 .filter(changed -> !changed.description().isEmpty())
-                .map(
-                        changed ->
-                                List.of(
-                                        FeatureLevel.releaseOf(changed.level()),
-                                        changed.description()));
+                .map(changed ->
+                        List.of(FeatureLevel.releaseOf(changed.level()), changed.description()));
     }
 
     private static Stream<List<String>> levels() {
         return IntStream.rangeClosed(FeatureLevel.METADATA_FIRST + 1, FeatureLevel.METADATA_LATEST)
-                .mapToObj(
-                        level ->
-                                List.of(
-                                        "" + level,
-                                        FeatureLevel.releaseOf(level),
-                                        capabilities(level)));
+                .mapToObj(level ->
+                        List.of("" + level, FeatureLevel.releaseOf(level), capabilities(level)));
     }
 
     private static String capabilities(int level) {

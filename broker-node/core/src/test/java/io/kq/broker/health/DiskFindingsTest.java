@@ -22,11 +22,10 @@ class DiskFindingsTest {
 
         assertThat(DiskFindings.ofOverdueSyncs(2, directories))
                 .singleElement()
-                .satisfies(
-                        finding -> {
-                            assertThat(finding.kind().code()).isEqualTo("directory_slow");
-                            assertThat(finding.problem()).contains("slow of node 2", "48 s");
-                        });
+                .satisfies(finding -> {
+                    assertThat(finding.kind().code()).isEqualTo("directory_slow");
+                    assertThat(finding.problem()).contains("slow of node 2", "48 s");
+                });
     }
 
     private static DirectoryReport directory(String name, Optional<Duration> overdueSync) {

@@ -37,11 +37,10 @@ class HoldFindingsTest {
         assertThat(HoldFindings.of(1, holds, metadata.image(), leaving(300))).isEmpty();
         assertThat(HoldFindings.of(1, holds, metadata.image(), leaving(299)))
                 .singleElement()
-                .satisfies(
-                        finding -> {
-                            assertThat(finding.kind().code()).isEqualTo("holds_endanger_disk");
-                            assertThat(finding.impact()).contains("share_group");
-                        });
+                .satisfies(finding -> {
+                    assertThat(finding.kind().code()).isEqualTo("holds_endanger_disk");
+                    assertThat(finding.impact()).contains("share_group");
+                });
         assertThat(HoldFindings.of(1, List.of(), metadata.image(), leaving(0))).isEmpty();
     }
 

@@ -80,12 +80,11 @@ class NodeFindingsTest {
     @Test
     void aCodecWhoseLibraryDoesNotLoadIsNamedWithItsCause() {
         Map<String, String> broken =
-                CodecProbe.brokenCodecs(
-                        codec -> {
-                            if (codec == CompressionCodec.ZSTD) {
-                                throw new UnsatisfiedLinkError("failed to map segment\nmore");
-                            }
-                        });
+                CodecProbe.brokenCodecs(codec -> {
+                    if (codec == CompressionCodec.ZSTD) {
+                        throw new UnsatisfiedLinkError("failed to map segment\nmore");
+                    }
+                });
         cluster.details(1, own -> new Details(0, own.raftGroups(), broken, 0, List.of()));
 
         Finding finding = cluster.finding(CODEC_UNAVAILABLE);

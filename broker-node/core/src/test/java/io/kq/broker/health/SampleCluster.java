@@ -193,13 +193,11 @@ final class SampleCluster {
 
     NodeReport report(int node) {
         List<RaftView> views = new ArrayList<>();
-        groups.forEach(
-                (number, group) -> {
-                    if (voters.stream()
-                            .anyMatch(v -> v.nodeId() == node && group.voters().contains(v))) {
-                        views.add(view(node, number, group));
-                    }
-                });
+        groups.forEach((number, group) -> {
+            if (voters.stream().anyMatch(v -> v.nodeId() == node && group.voters().contains(v))) {
+                views.add(view(node, number, group));
+            }
+        });
         int controller = Objects.requireNonNull(groups.get(RaftView.METADATA)).leader();
         NodeReport report =
                 new NodeReport(
@@ -224,24 +222,23 @@ final class SampleCluster {
     MetadataImage image() {
         MetadataImage base = brokers.image();
         Map<Integer, BrokerImage> all = new TreeMap<>(base.brokers());
-        drained.forEach(
-                id ->
-                        all.put(
+        drained.forEach(id ->
+                all.put(
+                        id,
+                        new BrokerImage(
                                 id,
-                                new BrokerImage(
-                                        id,
-                                        new UUID(id, 1),
-                                        1,
-                                        List.of(),
-                                        "",
-                                        List.of(),
-                                        false,
-                                        true,
-                                        true,
-                                        "test",
-                                        0,
-                                        false,
-                                        false)));
+                                new UUID(id, 1),
+                                1,
+                                List.of(),
+                                "",
+                                List.of(),
+                                false,
+                                true,
+                                true,
+                                "test",
+                                0,
+                                false,
+                                false)));
         PMap<UUID, String> names = HashTreePMap.empty();
         for (TopicImage topic : topics.values()) {
             names = names.plus(topic.id(), topic.name());

@@ -19,13 +19,12 @@ class StoreFindingsTest {
     private static List<Finding> findings(Store store, long limit, long... usedByNode) {
         return StoreFindings.of(
                 IntStream.range(0, usedByNode.length)
-                        .mapToObj(
-                                node ->
-                                        new NodeReport(
-                                                node,
-                                                List.of(),
-                                                Optional.empty(),
-                                                Map.of(store, new Usage(usedByNode[node], limit))))
+                        .mapToObj(node ->
+                                new NodeReport(
+                                        node,
+                                        List.of(),
+                                        Optional.empty(),
+                                        Map.of(store, new Usage(usedByNode[node], limit))))
                         .toList());
     }
 

@@ -61,10 +61,8 @@ class KeytabFileTest {
             List<KerberosKey> expected =
                     PRINCIPALS.stream()
                             .map(KerberosPrincipal::new)
-                            .flatMap(
-                                    owner ->
-                                            Arrays.stream(
-                                                    KeyTab.getUnboundInstance(file).getKeys(owner)))
+                            .flatMap(owner ->
+                                    Arrays.stream(KeyTab.getUnboundInstance(file).getKeys(owner)))
                             .toList();
             assertThat(KeytabFile.parse(content))
                     .as("seed %d", seed)

@@ -237,11 +237,10 @@ class ListenerStoresTest {
     @Test
     void aWrongPasswordIsNamedButNotShown() throws Exception {
         Path store = TestStores.keyStore(directory.resolve("broker.p12"), "public.pem");
-        assertThatThrownBy(
-                        () ->
-                                listener(
-                                        "listener.name.client.ssl.keystore.location=" + store,
-                                        "listener.name.client.ssl.keystore.password=hunter2"))
+        assertThatThrownBy(() ->
+                        listener(
+                                "listener.name.client.ssl.keystore.location=" + store,
+                                "listener.name.client.ssl.keystore.password=hunter2"))
                 .hasMessageContainingAll(
                         "listener.name.client.ssl.keystore.location",
                         "ssl.keystore.password is wrong")

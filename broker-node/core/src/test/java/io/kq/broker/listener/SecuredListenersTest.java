@@ -44,14 +44,12 @@ class SecuredListenersTest {
                 listeners(NODE_TLS + "tls.client.auth=requested auth.password.enabled=true");
         assertThat(listeners.clients())
                 .hasSize(2)
-                .allSatisfy(
-                        one -> {
-                            assertThat(one.tls().orElseThrow().certificate()).isEmpty();
-                            assertThat(one.logins().certificates().nameClients()).isTrue();
-                            assertThat(one.logins().certificates().hasNodeTrust()).isTrue();
-                            assertThat(one.logins().sasl())
-                                    .isEqualTo(SaslRules.carrying(true, false));
-                        });
+                .allSatisfy(one -> {
+                    assertThat(one.tls().orElseThrow().certificate()).isEmpty();
+                    assertThat(one.logins().certificates().nameClients()).isTrue();
+                    assertThat(one.logins().certificates().hasNodeTrust()).isTrue();
+                    assertThat(one.logins().sasl()).isEqualTo(SaslRules.carrying(true, false));
+                });
         assertThat(listeners.needingUsers()).isEmpty();
     }
 

@@ -140,11 +140,9 @@ class ConnectionLimitsTest {
 
     @Test
     void aRunningNodeTakesNeitherNamesNorALimitOfZero() {
-        assertThatThrownBy(
-                        () ->
-                                LiveChange.check(
-                                        "max.connections.per.ip.overrides",
-                                        Optional.of("a.example:1")))
+        assertThatThrownBy(() ->
+                        LiveChange.check(
+                                "max.connections.per.ip.overrides", Optional.of("a.example:1")))
                 .hasMessageContaining("has the host name a.example");
         for (String limit :
                 new String[] {"max.connections.per.ip", "max.connection.creation.rate"}) {

@@ -225,26 +225,19 @@ class ShardExportSimulationTest {
         Map<String, String> expected() {
             Map<String, String> live = new HashMap<>();
             image.groups()
-                    .forEach(
-                            (id, group) ->
-                                    group.offsets()
-                                            .forEach(
-                                                    (partition, offset) ->
-                                                            live.put(
-                                                                    text(
-                                                                            OffsetsFormat.offsetKey(
-                                                                                    id,
-                                                                                    requireNonNull(
-                                                                                            topics
-                                                                                                    .get(
-                                                                                                            partition
-                                                                                                                    .topicId())),
+                    .forEach((id, group) ->
+                            group.offsets()
+                                    .forEach((partition, offset) ->
+                                            live.put(
+                                                    text(
+                                                            OffsetsFormat.offsetKey(
+                                                                    id,
+                                                                    requireNonNull(
+                                                                            topics.get(
                                                                                     partition
-                                                                                            .partition())),
-                                                                    text(
-                                                                            OffsetsFormat
-                                                                                    .offsetValue(
-                                                                                            offset)))));
+                                                                                            .topicId())),
+                                                                    partition.partition())),
+                                                    text(OffsetsFormat.offsetValue(offset)))));
             return live;
         }
 

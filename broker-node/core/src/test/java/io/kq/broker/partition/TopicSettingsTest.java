@@ -137,11 +137,10 @@ class TopicSettingsTest {
                 .hasMessageContaining("compression.type=none is not a valid value");
         assertThatThrownBy(() -> read("log.roll.hours=9223372036854775807"))
                 .hasMessageContaining("out of range");
-        assertThatThrownBy(
-                        () ->
-                                read(
-                                        "log.cleaner.min.compaction.lag.ms=2",
-                                        "log.cleaner.max.compaction.lag.ms=1"))
+        assertThatThrownBy(() ->
+                        read(
+                                "log.cleaner.min.compaction.lag.ms=2",
+                                "log.cleaner.max.compaction.lag.ms=1"))
                 .hasMessageContaining("=2 is more than log.cleaner.max.compaction.lag.ms=1");
     }
 }

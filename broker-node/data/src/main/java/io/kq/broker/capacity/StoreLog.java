@@ -50,14 +50,13 @@ public final class StoreLog {
     /** The lines to log now. */
     List<String> due(Map<Store, Usage> stores, long nowNanos) {
         List<String> lines = new ArrayList<>();
-        stores.forEach(
-                (store, usage) -> {
-                    Fill fill = Fill.of(store, usage);
-                    if (fill != Fill.NORMAL && isDue(store, fill, nowNanos)) {
-                        logged.put(store, new Logged(fill, nowNanos));
-                        lines.add(line(store, fill, usage));
-                    }
-                });
+        stores.forEach((store, usage) -> {
+            Fill fill = Fill.of(store, usage);
+            if (fill != Fill.NORMAL && isDue(store, fill, nowNanos)) {
+                logged.put(store, new Logged(fill, nowNanos));
+                lines.add(line(store, fill, usage));
+            }
+        });
         return lines;
     }
 

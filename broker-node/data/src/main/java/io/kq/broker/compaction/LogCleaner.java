@@ -139,13 +139,12 @@ public final class LogCleaner implements AutoCloseable {
                                     partition.committedEnd(),
                                     clock.epochMillis());
             Optional<CompactionReport> progress = report.filter(r -> r.toOffset() > r.fromOffset());
-            progress.ifPresent(
-                    done ->
-                            Invariant.checkOrder(
-                                    done.toOffset(),
-                                    partition.committedEnd(),
-                                    "compacted end <= planned end",
-                                    partition.name()));
+            progress.ifPresent(done ->
+                    Invariant.checkOrder(
+                            done.toOffset(),
+                            partition.committedEnd(),
+                            "compacted end <= planned end",
+                            partition.name()));
             return progress.isPresent();
         } catch (RejectedException refused) {
             if (!isClosed()) {

@@ -162,14 +162,13 @@ public final class PartitionPoll<R> {
             return;
         }
         boolean submitted =
-                submit(
-                        () -> {
-                            reading = false;
-                            completeOrWait(read);
-                            if (retryAfterRead) {
-                                attempt();
-                            }
-                        });
+                submit(() -> {
+                    reading = false;
+                    completeOrWait(read);
+                    if (retryAfterRead) {
+                        attempt();
+                    }
+                });
         if (!submitted) {
             read.ifPresent(pass::discard);
         }

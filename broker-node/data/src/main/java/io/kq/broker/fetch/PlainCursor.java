@@ -158,12 +158,11 @@ final class PlainCursor implements AutoCloseable {
                 mayUnpackLarge.getAsBoolean()
                         ? Optional.of(budget.nextToRead(batches))
                         : UnpackBudget.nextIfSmall(batches);
-        next.ifPresent(
-                unpacked -> {
-                    reader = unpacked.reader();
-                    batchEndOffset = unpacked.reader().header().nextOffset();
-                    memory = unpacked.memory();
-                });
+        next.ifPresent(unpacked -> {
+            reader = unpacked.reader();
+            batchEndOffset = unpacked.reader().header().nextOffset();
+            memory = unpacked.memory();
+        });
         return next.isPresent();
     }
 

@@ -35,25 +35,23 @@ final class ReadThreads implements Executor {
     <T extends Runnable> T start(Function<Runnable, T> read, Runnable wake) {
         Object key = new Object();
         T task =
-                read.apply(
-                        () -> {
-                            pending.finish(key);
-                            wake.run();
-                        });
+                read.apply(() -> {
+                    pending.finish(key);
+                    wake.run();
+                });
         submit(key, task);
         return task;
     }
 
     private void submit(Object key, Runnable read) {
         pending.begin(key);
-        threads.execute(
-                () -> {
-                    try {
-                        read.run();
-                    } finally {
-                        pending.finish(key);
-                    }
-                });
+        threads.execute(() -> {
+            try {
+                read.run();
+            } finally {
+                pending.finish(key);
+            }
+        });
     }
 
     Optional<WorkAge> oldest() {

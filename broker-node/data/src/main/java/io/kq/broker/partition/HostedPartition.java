@@ -249,14 +249,8 @@ final class HostedPartition {
      */
     CheckpointEntry updateCheckpointEntry(
             int nodeId, PartitionImage partition, MetadataImage image) {
-        log().ifPresent(
-                        open ->
-                                savedState =
-                                        state().checkpointed(
-                                                        nodeId,
-                                                        open.logEndOffset(),
-                                                        partition,
-                                                        image));
+        log().ifPresent(open ->
+                savedState = state().checkpointed(nodeId, open.logEndOffset(), partition, image));
         return state().remembered();
     }
 

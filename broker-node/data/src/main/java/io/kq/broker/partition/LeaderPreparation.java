@@ -77,21 +77,20 @@ final class LeaderPreparation {
     void saveMark(LogHistory history, ReplicaIo io) {
         int epoch = leaderEpoch;
         marking = true;
-        io.run(
-                () -> {
-                    try {
-                        history.save(HistoryMark.reaching(epoch));
-                    } catch (RejectedException e) {
-                        LOG.error(
-                                "Failed to save the leader epoch, leading without it partition={}"
-                                        + " leaderEpoch={} reason={}",
-                                name,
-                                epoch,
-                                e.getMessage());
-                        retryLater(e, history, epoch, io);
-                    }
-                    marking = false;
-                });
+        io.run(() -> {
+            try {
+                history.save(HistoryMark.reaching(epoch));
+            } catch (RejectedException e) {
+                LOG.error(
+                        "Failed to save the leader epoch, leading without it partition={}"
+                                + " leaderEpoch={} reason={}",
+                        name,
+                        epoch,
+                        e.getMessage());
+                retryLater(e, history, epoch, io);
+            }
+            marking = false;
+        });
     }
 
     private void retryLater(

@@ -108,12 +108,11 @@ public final class LogHolds {
                             (earlier, own) ->
                                     Stream.concat(earlier.stream(), own.stream()).toList());
         }
-        return all.thenApply(
-                holds -> {
-                    CleanupPlan plan = new CleanupPlan(start, policyEnd, holds);
-                    remember(leader, plan, false, segments);
-                    return plan;
-                });
+        return all.thenApply(holds -> {
+            CleanupPlan plan = new CleanupPlan(start, policyEnd, holds);
+            remember(leader, plan, false, segments);
+            return plan;
+        });
     }
 
     /**
@@ -128,12 +127,10 @@ public final class LogHolds {
                         0,
                         committedEnd,
                         holders.stream()
-                                .map(
-                                        holder ->
-                                                leader == null
-                                                        ? holder.onFollowerCompaction(
-                                                                log, committedEnd)
-                                                        : holder.onCompaction(log, committedEnd))
+                                .map(holder ->
+                                        leader == null
+                                                ? holder.onFollowerCompaction(log, committedEnd)
+                                                : holder.onCompaction(log, committedEnd))
                                 .flatMap(List::stream)
                                 .toList());
         if (leader != null) {

@@ -48,11 +48,10 @@ public record MirrorHolds(Supplier<MetadataImage> metadata) implements Holder {
                 && topic.mirror()
                         .filter(copy -> copy.isReadOnly() && copy.keepDeleted())
                         .flatMap(copy -> image.mirrors().link(copy.mirror()))
-                        .filter(
-                                link ->
-                                        !link.selection()
-                                                .skipped()
-                                                .contains(MirrorSelection.Part.TOPIC_CONFIGS))
+                        .filter(link ->
+                                !link.selection()
+                                        .skipped()
+                                        .contains(MirrorSelection.Part.TOPIC_CONFIGS))
                         .isPresent();
     }
 

@@ -209,12 +209,11 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /** Tells all replicas whether this node has had no controller contact for a session timeout. */
     public void updateControllerLost(boolean lost) {
-        loop.submit(
-                () -> {
-                    controllerLost = lost;
-                    readRouting.setControllerLost(lost);
-                    hosted.values().forEach(replica -> replica.updateControllerLost(lost));
-                });
+        loop.submit(() -> {
+            controllerLost = lost;
+            readRouting.setControllerLost(lost);
+            hosted.values().forEach(replica -> replica.updateControllerLost(lost));
+        });
     }
 
     /**
@@ -289,13 +288,12 @@ public final class PartitionRegistry implements AutoCloseable {
      * a topic that was created just before the last shutdown.
      */
     public void registered(long epoch) {
-        loop.submit(
-                () -> {
-                    brokerEpoch = epoch;
-                    straysDeleted = false;
-                    maybeEnableRoles();
-                    deleteStrays();
-                });
+        loop.submit(() -> {
+            brokerEpoch = epoch;
+            straysDeleted = false;
+            maybeEnableRoles();
+            deleteStrays();
+        });
     }
 
     /** The registry's event loop, for timers and other short tasks that concern partitions. */
@@ -305,11 +303,10 @@ public final class PartitionRegistry implements AutoCloseable {
 
     /** Replaces this node's defaults for topic configs. Any thread. */
     public void configure(TopicSettings newDefaults) {
-        loop.submit(
-                () -> {
-                    defaults = newDefaults;
-                    applied.topics().values().forEach(this::applyTopic);
-                });
+        loop.submit(() -> {
+            defaults = newDefaults;
+            applied.topics().values().forEach(this::applyTopic);
+        });
     }
 
     /** The components that keep records beyond their retention or compaction. */
@@ -474,9 +471,8 @@ public final class PartitionRegistry implements AutoCloseable {
                         .thenApplyAsync(done -> openLog(id, replica, topic, config), thread);
         replica.setPendingIo(opening.exceptionally(failure -> null));
         CompletableFuture<?> _ =
-                opening.whenComplete(
-                        (log, failure) ->
-                                loop.submit(() -> onOpened(id, replica, log, config, failure)));
+                opening.whenComplete((log, failure) ->
+                        loop.submit(() -> onOpened(id, replica, log, config, failure)));
     }
 
     /** Blocks. A log that replaces another inherits its unconfirmed start. */

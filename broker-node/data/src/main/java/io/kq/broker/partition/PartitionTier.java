@@ -113,10 +113,9 @@ record PartitionTier(
         CompletableFuture<Long> deleted = locally.apply(offset);
         // If tiering was turned on meanwhile, an upload may have read the records.
         return isEnabled()
-                ? deleted.thenCompose(
-                        start ->
-                                links.advanceStart(id, leaderEpoch, offset)
-                                        .thenApply(committed -> logStart(start)))
+                ? deleted.thenCompose(start ->
+                        links.advanceStart(id, leaderEpoch, offset)
+                                .thenApply(committed -> logStart(start)))
                 : deleted;
     }
 

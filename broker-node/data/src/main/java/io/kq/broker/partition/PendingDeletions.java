@@ -57,11 +57,10 @@ final class PendingDeletions {
                                                 + TIMEOUT.toSeconds()
                                                 + " s"));
         return deletion.result()
-                .whenComplete(
-                        (start, failure) -> {
-                            timer.cancel();
-                            waiting.remove(deletion);
-                        });
+                .whenComplete((start, failure) -> {
+                    timer.cancel();
+                    waiting.remove(deletion);
+                });
     }
 
     /**
@@ -75,18 +74,13 @@ final class PendingDeletions {
         OptionalLong lowWatermark = state.lowWatermark();
         for (Deletion deletion : waiting) {
             if (state.resigned()) {
-                turn.then(
-                        () ->
-                                fail(
-                                        deletion,
-                                        "the leader changed before its followers confirmed it"));
+                turn.then(() ->
+                        fail(deletion, "the leader changed before its followers confirmed it"));
             } else if (lowWatermark.isEmpty()) {
-                turn.then(
-                        () ->
-                                fail(
-                                        deletion,
-                                        "there are fewer in-sync replicas than"
-                                                + " min.insync.replicas"));
+                turn.then(() ->
+                        fail(
+                                deletion,
+                                "there are fewer in-sync replicas than" + " min.insync.replicas"));
             } else if (lowWatermark.getAsLong() >= deletion.logStartOffset()) {
                 turn.then(() -> deletion.result().complete(deletion.logStartOffset()));
             }

@@ -35,24 +35,22 @@ record QueuedReplicaIo(
 
     @Override
     public void run(Runnable work) {
-        loop.submit(
-                () -> {
-                    if (isHosted.getAsBoolean()) {
-                        replica.setPendingIo(start(work));
-                    }
-                });
+        loop.submit(() -> {
+            if (isHosted.getAsBoolean()) {
+                replica.setPendingIo(start(work));
+            }
+        });
     }
 
     private CompletableFuture<?> start(Runnable work) {
         return replica.pendingIo()
                 .thenRunAsync(work, threads)
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                failed(failure);
-                            }
-                            loop.submit(afterWork);
-                        })
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        failed(failure);
+                    }
+                    loop.submit(afterWork);
+                })
                 .exceptionally(failure -> null);
     }
 

@@ -79,11 +79,9 @@ final class ReplicaCheckpointer {
         Optional<Map<TopicIdPartition, CheckpointEntry>> listed = saved;
         return id ->
                 image.partition(id)
-                        .filter(
-                                partition ->
-                                        isMember(partition)
-                                                || listed.map(all -> all.containsKey(id))
-                                                        .orElse(true))
+                        .filter(partition ->
+                                isMember(partition)
+                                        || listed.map(all -> all.containsKey(id)).orElse(true))
                         .isPresent();
     }
 
@@ -128,8 +126,7 @@ final class ReplicaCheckpointer {
         if (waiting != null && saving.isDone()) {
             nextSave = null;
             startSave(hosted, image);
-            CompletableFuture<?> _ =
-                    saving.whenComplete((done, failure) -> waiting.complete(null));
+            CompletableFuture<?> _ = saving.whenComplete((done, failure) -> waiting.complete(null));
         }
     }
 
@@ -164,16 +161,15 @@ final class ReplicaCheckpointer {
     private Map<TopicIdPartition, CheckpointEntry> collect(
             Map<TopicIdPartition, HostedPartition> hosted, MetadataImage image) {
         Map<TopicIdPartition, CheckpointEntry> current = new HashMap<>();
-        hosted.forEach(
-                (id, replica) -> {
-                    PartitionImage partition =
-                            image.topic(id.topicId())
-                                    .map(topic -> topic.partitions().get(id.partition()))
-                                    .orElse(null);
-                    if (partition != null && isReplicated(partition)) {
-                        current.put(id, replica.updateCheckpointEntry(nodeId, partition, image));
-                    }
-                });
+        hosted.forEach((id, replica) -> {
+            PartitionImage partition =
+                    image.topic(id.topicId())
+                            .map(topic -> topic.partitions().get(id.partition()))
+                            .orElse(null);
+            if (partition != null && isReplicated(partition)) {
+                current.put(id, replica.updateCheckpointEntry(nodeId, partition, image));
+            }
+        });
         return current;
     }
 

@@ -118,7 +118,7 @@ final class ReplicaLinks {
 
     /** Removes a subscription, and returns the input for the core. Null if it has already ended. */
     @SuppressWarnings("ReferenceEquality")
-@Nullable Unsubscribed remove(ReplicaLink link) {
+    @Nullable Unsubscribed remove(ReplicaLink link) {
         for (Entry entry : entries) {
             if (entry.link() == link) {
                 ReplicaLink _ = remove(entry);

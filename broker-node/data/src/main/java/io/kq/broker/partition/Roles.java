@@ -127,10 +127,8 @@ final class Roles {
                 .filter(topic -> id.partition() < topic.partitions().size())
                 .map(topic -> topic.partitions().get(id.partition()))
                 .filter(partition -> partition.replicas().contains(nodeId))
-                .map(
-                        partition ->
-                                partition.isr().contains(nodeId)
-                                        && partition.uncleanElectionEpoch() == 0)
+                .map(partition ->
+                        partition.isr().contains(nodeId) && partition.uncleanElectionEpoch() == 0)
                 .orElse(true);
     }
 }

@@ -213,13 +213,12 @@ final class RollbackGuard {
         savedPositions.stream()
                 .flatMap(seen -> seen.lostHoldsIn(image))
                 .findFirst()
-                .ifPresent(
-                        topic ->
-                                refuse(
-                                        "topic '"
-                                                + topic.name()
-                                                + "' has scheduled jobs, but the quorum has lost"
-                                                + " their hold on retention"));
+                .ifPresent(topic ->
+                        refuse(
+                                "topic '"
+                                        + topic.name()
+                                        + "' has scheduled jobs, but the quorum has lost"
+                                        + " their hold on retention"));
     }
 
     /** Whether the metadata has removed this log, which it does not assign to this node. */

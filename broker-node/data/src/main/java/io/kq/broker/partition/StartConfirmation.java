@@ -135,23 +135,21 @@ final class StartConfirmation {
 
     private void run(ReplicaIo io, Runnable work) {
         busy = true;
-        io.run(
-                () -> {
-                    try {
-                        work.run();
-                    } finally {
-                        busy = false;
-                    }
-                });
+        io.run(() -> {
+            try {
+                work.run();
+            } finally {
+                busy = false;
+            }
+        });
     }
 
     /** A partition gets its pointer from its first leader, which can be after its topic's. */
     private Optional<TierPointer> pointer() {
         TiersImage tiers = tier.image().get().tiers();
         return tiers.pointer(tier.id())
-                .or(
-                        () ->
-                                tiers.tierOf(tier.id().topicId())
-                                        .map(id -> TierPointer.initial(id.generation(), 0)));
+                .or(() ->
+                        tiers.tierOf(tier.id().topicId())
+                                .map(id -> TierPointer.initial(id.generation(), 0)));
     }
 }

@@ -143,22 +143,14 @@ final class TierAlignment {
         var _ =
                 tier.links()
                         .requireNotAhead(tier.id(), pointer)
-                        .whenComplete(
-                                (confirmed, failure) ->
-                                        loop.submit(
-                                                () -> {
-                                                    if (isElected(epoch)) {
-                                                        onStoreChecked(
-                                                                pointer,
-                                                                Boolean.TRUE.equals(confirmed),
-                                                                failure);
-                                                        files.run(
-                                                                () ->
-                                                                        check(
-                                                                                log, pointer, epoch,
-                                                                                files));
-                                                    }
-                                                }));
+                        .whenComplete((confirmed, failure) ->
+                                loop.submit(() -> {
+                                    if (isElected(epoch)) {
+                                        onStoreChecked(
+                                                pointer, Boolean.TRUE.equals(confirmed), failure);
+                                        files.run(() -> check(log, pointer, epoch, files));
+                                    }
+                                }));
     }
 
     private void onStoreChecked(
@@ -244,12 +236,11 @@ final class TierAlignment {
             var _ =
                     tier.links()
                             .download(tier.id(), pointer, new Target(log, pointer, epoch, files))
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        if (failure != null) {
-                                            retryLater(Causes.rejection(failure), epoch, files);
-                                        }
-                                    });
+                            .whenComplete((done, failure) -> {
+                                if (failure != null) {
+                                    retryLater(Causes.rejection(failure), epoch, files);
+                                }
+                            });
             return;
         }
         LOG.warn(
@@ -262,15 +253,13 @@ final class TierAlignment {
         var _ =
                 tier.links()
                         .producersAtEnd(tier.id(), pointer)
-                        .whenComplete(
-                                (producers, failure) -> {
-                                    if (producers == null) {
-                                        retryLater(Causes.rejection(failure), epoch, files);
-                                    } else {
-                                        loop.submit(
-                                                () -> restartIfElected(producers, epoch, files));
-                                    }
-                                });
+                        .whenComplete((producers, failure) -> {
+                            if (producers == null) {
+                                retryLater(Causes.rejection(failure), epoch, files);
+                            } else {
+                                loop.submit(() -> restartIfElected(producers, epoch, files));
+                            }
+                        });
     }
 
     private static long endOf(PartitionLog log, int epoch) {
@@ -390,15 +379,14 @@ final class TierAlignment {
         @Override
         public CompletableFuture<?> append(List<BatchBytes> batches, long nowMillis) {
             CompletableFuture<Void> done = new CompletableFuture<>();
-            loop.submit(
-                    () -> {
-                        if (isElected(epoch)) {
-                            restarting = true;
-                            files.run(() -> write(batches, nowMillis, done));
-                        } else {
-                            done.complete(null);
-                        }
-                    });
+            loop.submit(() -> {
+                if (isElected(epoch)) {
+                    restarting = true;
+                    files.run(() -> write(batches, nowMillis, done));
+                } else {
+                    done.complete(null);
+                }
+            });
             return done;
         }
 

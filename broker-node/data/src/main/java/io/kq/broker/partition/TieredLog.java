@@ -59,10 +59,8 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
     private RemoteLog remote(long firstOffset, long lastOffset) {
         TierPointer pointer =
                 tier.pointer()
-                        .filter(
-                                at ->
-                                        at.startOffset() <= firstOffset
-                                                && lastOffset < at.endOffset())
+                        .filter(at ->
+                                at.startOffset() <= firstOffset && lastOffset < at.endOffset())
                         .orElseThrow(() -> notAvailable("its tier is changing"));
         RemoteLogs logs =
                 tier.reads()
@@ -204,10 +202,9 @@ record TieredLog(TopicPartition partition, PartitionLog local, PartitionTier tie
     EpochEnd endOfEpoch(int epoch) {
         OptionalLong ofSource =
                 local.mirror()
-                        .map(
-                                copy ->
-                                        copy.endOfSourceEpoch(
-                                                partition.partition(), epoch, local.logEndOffset()))
+                        .map(copy ->
+                                copy.endOfSourceEpoch(
+                                        partition.partition(), epoch, local.logEndOffset()))
                         .orElse(OptionalLong.empty());
         if (ofSource.isPresent()) {
             return new EpochEnd(epoch, ofSource.getAsLong());

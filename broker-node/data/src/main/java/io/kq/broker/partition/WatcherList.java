@@ -22,7 +22,7 @@ final class WatcherList {
     }
 
     @SuppressWarnings("ReferenceEquality")
-synchronized void remove(PartitionWatcher watcher) {
+    synchronized void remove(PartitionWatcher watcher) {
         List<PartitionWatcher> rest = new ArrayList<>(List.of(watchers));
         if (rest.removeIf(w -> w == watcher)) {
             watchers = rest.toArray(NONE);

@@ -147,14 +147,13 @@ public final class ReplicaSession {
     }
 
     void begin(ReplicaFeed feed, long fromOffset) {
-        stream.submit(
-                () -> {
-                    if (feeds.get(feed.id()) == feed) {
-                        stream.subscribe(feed.id(), new Opening(feed, fromOffset));
-                    } else {
-                        feed.cancel();
-                    }
-                });
+        stream.submit(() -> {
+            if (feeds.get(feed.id()) == feed) {
+                stream.subscribe(feed.id(), new Opening(feed, fromOffset));
+            } else {
+                feed.cancel();
+            }
+        });
         stream.drain();
     }
 

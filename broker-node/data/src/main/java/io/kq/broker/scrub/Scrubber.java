@@ -96,13 +96,12 @@ public final class Scrubber {
 
     /** Changed settings apply at once. */
     public void configure(ScrubSettings changed) {
-        loop.submit(
-                () -> {
-                    if (!changed.equals(settings)) {
-                        settings = changed;
-                        runAfter(Duration.ZERO);
-                    }
-                });
+        loop.submit(() -> {
+            if (!changed.equals(settings)) {
+                settings = changed;
+                runAfter(Duration.ZERO);
+            }
+        });
     }
 
     public ScrubReport report() {

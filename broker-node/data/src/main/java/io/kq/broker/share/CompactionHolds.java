@@ -98,22 +98,18 @@ final class CompactionHolds {
             Span span = spanToSearch(topic, image, policy);
             lookup =
                     groups.readersOf(log.partition(), policy)
-                            .thenCompose(
-                                    readers ->
-                                            ask(
-                                                    readers,
-                                                    firstUnclaimed(topic, readers, policy, span)))
+                            .thenCompose(readers ->
+                                    ask(readers, firstUnclaimed(topic, readers, policy, span)))
                             .exceptionally(
                                     Bugs.orElse(
                                             "Failed to find the queues of a partition", before));
         }
         long overdueEnd = policy.strict() ? 0 : olderEnd(policy.millis());
         return lookup.getNow(known).stream()
-                .map(
-                        hold ->
-                                overdueEnd > 0 && hold.kind() == Hold.Kind.SHARE_GROUP
-                                        ? hold.notBefore(overdueEnd)
-                                        : hold)
+                .map(hold ->
+                        overdueEnd > 0 && hold.kind() == Hold.Kind.SHARE_GROUP
+                                ? hold.notBefore(overdueEnd)
+                                : hold)
                 .toList();
     }
 

@@ -56,11 +56,10 @@ record DeadLetterCopier(
         ShareGroupConfig.DeadLetters target =
                 group.config()
                         .deadLetters()
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.NOT_READY,
-                                                "The group has no dead-letter topic."));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.NOT_READY,
+                                        "The group has no dead-letter topic."));
         DeadLetterBatch batch =
                 new DeadLetterBatch(
                         key,

@@ -86,16 +86,13 @@ final class DeadLetterLoop {
                 partition
                         .stored()
                         .thenCompose(stored -> writer.write(records))
-                        .whenComplete(
-                                (end, failure) -> {
-                                    if (failure == null) {
-                                        onWritten(records, end);
-                                    } else {
-                                        onFailed(
-                                                records.get(0).start(),
-                                                Failures.rejection(failure));
-                                    }
-                                });
+                        .whenComplete((end, failure) -> {
+                            if (failure == null) {
+                                onWritten(records, end);
+                            } else {
+                                onFailed(records.get(0).start(), Failures.rejection(failure));
+                            }
+                        });
     }
 
     private void onWritten(List<Range> records, long end) {

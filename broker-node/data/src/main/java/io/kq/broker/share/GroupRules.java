@@ -160,14 +160,13 @@ public final class GroupRules {
                 || !cached.topicId().equals(topicId)) {
             Optional<TopicImage> topic = image.topic(topicId);
             JobLifetime lifetime =
-                    topic.map(
-                                    one ->
-                                            JobLifetime.of(
-                                                    one,
-                                                    defaults,
-                                                    delays()
-                                                            ? HoldPolicy.of(one, image, hold)
-                                                            : HoldPolicy.OFF))
+                    topic.map(one ->
+                                    JobLifetime.of(
+                                            one,
+                                            defaults,
+                                            delays()
+                                                    ? HoldPolicy.of(one, image, hold)
+                                                    : HoldPolicy.OFF))
                             .orElse(JobLifetime.UNLIMITED);
             boolean spread = image.replicaHosts().size() > 1;
             cached =

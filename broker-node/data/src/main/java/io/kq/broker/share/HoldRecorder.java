@@ -172,21 +172,19 @@ final class HoldRecorder {
             return completedFuture(null);
         }
         return groups.find()
-                .thenCompose(
-                        lookup -> {
-                            if (lookup.groups().stream()
-                                    .anyMatch(
-                                            one -> one.id().equals(groupId) && !one.isCurrent())) {
-                                throw new RejectedException(
-                                        ErrorCode.NOT_READY,
-                                        "The delay of share group '"
-                                                + groupId
-                                                + "' cannot be changed while its coordinator is"
-                                                + " unavailable, because its topics must first"
-                                                + " record its scheduled jobs.");
-                            }
-                            return store(lookup);
-                        });
+                .thenCompose(lookup -> {
+                    if (lookup.groups().stream()
+                            .anyMatch(one -> one.id().equals(groupId) && !one.isCurrent())) {
+                        throw new RejectedException(
+                                ErrorCode.NOT_READY,
+                                "The delay of share group '"
+                                        + groupId
+                                        + "' cannot be changed while its coordinator is"
+                                        + " unavailable, because its topics must first"
+                                        + " record its scheduled jobs.");
+                    }
+                    return store(lookup);
+                });
     }
 
     private static boolean isSupported(MetadataImage image) {
@@ -195,12 +193,8 @@ final class HoldRecorder {
 
     private CompletableFuture<Void> store(Lookup lookup) {
         MetadataImage latest = metadata.get();
-        unrecorded.removeIf(
-                id ->
-                        latest.topic(id)
-                                .map(HoldPolicy::storedText)
-                                .map(JobHolders::isHeld)
-                                .orElse(true));
+        unrecorded.removeIf(id ->
+                latest.topic(id).map(HoldPolicy::storedText).map(JobHolders::isHeld).orElse(true));
         return CompletableFuture.allOf(
                 lookup.image().topics().values().stream()
                         .map(topic -> store(topic.id(), lookup, unrecorded.contains(topic.id())))

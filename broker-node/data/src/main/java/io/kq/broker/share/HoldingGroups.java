@@ -191,29 +191,20 @@ final class HoldingGroups {
      * jobs also count as unclaimed, so none is missed.
      */
     CompletableFuture<Readers> readersOf(TopicIdPartition id, HoldPolicy policy) {
-        return find().thenCompose(
-                        lookup -> {
-                            List<Group> readers =
-                                    lookup.holdersOf(id.topicId()).stream()
-                                            .filter(
-                                                    group ->
-                                                            !group.isCurrent()
-                                                                    || group.starts()
-                                                                            .containsKey(id))
-                                            .toList();
-                            return all(readers.stream()
-                                            .filter(Group::isCurrent)
-                                            .map(group -> claimedFrom(group, id, policy)))
-                                    .thenApply(
-                                            offsets ->
-                                                    new Readers(
-                                                            lookup,
-                                                            readers,
-                                                            offsets.stream()
-                                                                    .reduce(
-                                                                            Long.MAX_VALUE,
-                                                                            Math::min)));
-                        });
+        return find().thenCompose(lookup -> {
+            List<Group> readers =
+                    lookup.holdersOf(id.topicId()).stream()
+                            .filter(group -> !group.isCurrent() || group.starts().containsKey(id))
+                            .toList();
+            return all(readers.stream()
+                            .filter(Group::isCurrent)
+                            .map(group -> claimedFrom(group, id, policy)))
+                    .thenApply(offsets ->
+                            new Readers(
+                                    lookup,
+                                    readers,
+                                    offsets.stream().reduce(Long.MAX_VALUE, Math::min)));
+        });
     }
 
     /**
@@ -234,19 +225,17 @@ final class HoldingGroups {
         long ifGiven = given ? Math.min(skippedEnd, start.offset()) : 0;
         return completedFuture(StateCommand.read(new ShareKey(group.id(), id)))
                 .thenCompose(states::apply)
-                .thenApply(
-                        stored -> {
-                            if (!stored.isStarted()
-                                    || stored.owner().stateEpoch() < start.stateEpoch()) {
-                                return given || earliest ? ifGiven : Long.MAX_VALUE;
-                            }
-                            ShareSnapshot snapshot = SnapshotCodec.snapshot(stored.snapshot());
-                            // After a restore of only the metadata, the group has an explicit start
-                            // offset, but its snapshot still records what it skipped.
-                            return given
-                                    ? Math.max(ifGiven, snapshot.skipped().jobsEnd())
-                                    : snapshot.skippedJobsEnd(skippedEnd);
-                        })
+                .thenApply(stored -> {
+                    if (!stored.isStarted() || stored.owner().stateEpoch() < start.stateEpoch()) {
+                        return given || earliest ? ifGiven : Long.MAX_VALUE;
+                    }
+                    ShareSnapshot snapshot = SnapshotCodec.snapshot(stored.snapshot());
+                    // After a restore of only the metadata, the group has an explicit start
+                    // offset, but its snapshot still records what it skipped.
+                    return given
+                            ? Math.max(ifGiven, snapshot.skipped().jobsEnd())
+                            : snapshot.skippedJobsEnd(skippedEnd);
+                })
                 .exceptionally(unavailable -> Long.MAX_VALUE);
     }
 
@@ -276,33 +265,25 @@ final class HoldingGroups {
         Predicate<String> recorded =
                 id -> recording && (named.contains(id) || responses.containsKey(id));
         return all(ids.stream()
-                        .map(
-                                id ->
-                                        ask(
-                                                id,
-                                                delaying.contains(id),
-                                                recorded.test(id)
-                                                        ? Knowledge.RECORDED
-                                                        : Knowledge.NONE)))
+                        .map(id ->
+                                ask(
+                                        id,
+                                        delaying.contains(id),
+                                        recorded.test(id) ? Knowledge.RECORDED : Knowledge.NONE)))
                 .thenApply(found -> new Lookup(image, found));
     }
 
     private CompletableFuture<Group> ask(String id, boolean delays, Knowledge onFailure) {
         return completedFuture(id)
                 .thenCompose(directory::startsOf)
-                .handle(
-                        (starts, failure) -> {
-                            if (failure != null) {
-                                Bugs.reportIfBug(
-                                        "Failed to find the topics of a share group", failure);
-                                return new Group(
-                                        id,
-                                        delays,
-                                        onFailure,
-                                        responses.getOrDefault(id, Map.of()));
-                            }
-                            responses.put(id, starts);
-                            return new Group(id, delays, Knowledge.CURRENT, starts);
-                        });
+                .handle((starts, failure) -> {
+                    if (failure != null) {
+                        Bugs.reportIfBug("Failed to find the topics of a share group", failure);
+                        return new Group(
+                                id, delays, onFailure, responses.getOrDefault(id, Map.of()));
+                    }
+                    responses.put(id, starts);
+                    return new Group(id, delays, Knowledge.CURRENT, starts);
+                });
     }
 }

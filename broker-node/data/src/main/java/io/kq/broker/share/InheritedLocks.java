@@ -98,10 +98,8 @@ public final class InheritedLocks {
                 .flatMap(topic -> topic.partitions().get(id.partition()).replicas().stream())
                 .flatMap(replica -> image.broker(replica).stream())
                 .filter(broker -> broker.fenced() && !broker.shuttingDown())
-                .mapToLong(
-                        failed ->
-                                FAILOVER_MILLIS
-                                        - Math.max(0, nowMillis - failed.stateSinceMillis()))
+                .mapToLong(failed ->
+                        FAILOVER_MILLIS - Math.max(0, nowMillis - failed.stateSinceMillis()))
                 .reduce(HANDOVER_MILLIS, Math::max);
     }
 
@@ -120,11 +118,10 @@ public final class InheritedLocks {
         if (!hasPredecessor || fetchNanos - startNanos >= MILLISECONDS.toNanos(HANDOVER_MILLIS)) {
             return completedFuture(null);
         }
-        return handedOver.thenRun(
-                () -> {
-                    throw new RejectedException(
-                            ErrorCode.NOT_READY, "The share partition has just been loaded.");
-                });
+        return handedOver.thenRun(() -> {
+            throw new RejectedException(
+                    ErrorCode.NOT_READY, "The share partition has just been loaded.");
+        });
     }
 
     /** Delivers the member's records to it again, because it cannot acknowledge them here. */

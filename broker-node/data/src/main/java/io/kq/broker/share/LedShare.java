@@ -343,10 +343,8 @@ public final class LedShare implements PartitionWatcher {
             found.put(ShareNotice.Kind.LOCKS_INHERITED, "has " + inherited + " of them.");
         }
         return found.entrySet().stream()
-                .map(
-                        one ->
-                                new ShareNotice(
-                                        one.getKey(), leader.partition() + " " + one.getValue()))
+                .map(one ->
+                        new ShareNotice(one.getKey(), leader.partition() + " " + one.getValue()))
                 .toList();
     }
 
@@ -354,10 +352,9 @@ public final class LedShare implements PartitionWatcher {
     Optional<String> stall() {
         return partition
                 .stalled()
-                .filter(
-                        status ->
-                                group.config().orderedByKey()
-                                        || status.endOffset() < leader.reads().recordsEnd())
+                .filter(status ->
+                        group.config().orderedByKey()
+                                || status.endOffset() < leader.reads().recordsEnd())
                 .map(this::explainStall)
                 .or(partition::previewProblem);
     }

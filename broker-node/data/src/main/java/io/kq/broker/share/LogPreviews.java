@@ -137,13 +137,9 @@ record LogPreviews(PartitionLeader leader, GroupRules group, Executor disk) impl
             // undecodable batch.
             return LongStream.range(Math.max(from, header.baseOffset()), header.nextOffset())
                     .limit(countMax)
-                    .mapToObj(
-                            at ->
-                                    new Preview.Entry(
-                                            at,
-                                            header.maxTimestamp(),
-                                            Preview.Entry.UNDECODABLE,
-                                            null))
+                    .mapToObj(at ->
+                            new Preview.Entry(
+                                    at, header.maxTimestamp(), Preview.Entry.UNDECODABLE, null))
                     .toList();
         }
     }

@@ -125,8 +125,7 @@ public final class MemberReservation implements Reservation {
         long requestAttempt = attempt;
         requestCount++;
         nextRequestMillis = now + REQUEST_INTERVAL_MILLIS;
-        var _ =
-                otherBrokers.get().thenAccept(agreed -> onReplies(agreed, requestAttempt, now));
+        var _ = otherBrokers.get().thenAccept(agreed -> onReplies(agreed, requestAttempt, now));
     }
 
     private void onReplies(boolean agreed, long requestAttempt, long requestMillis) {

@@ -117,18 +117,17 @@ public final class ObservedShares {
         if (last == null) {
             return;
         }
-        disk.execute(
-                () -> {
-                    long deletedBefore = (loaded ? first : last).deletedBefore();
-                    Observation next =
-                            new Observation(
-                                    leader,
-                                    backlog,
-                                    clock.epochMillis(),
-                                    oldestMillis(leader, group, backlog, last),
-                                    deletedBefore);
-                    observations.replace(key, next);
-                });
+        disk.execute(() -> {
+            long deletedBefore = (loaded ? first : last).deletedBefore();
+            Observation next =
+                    new Observation(
+                            leader,
+                            backlog,
+                            clock.epochMillis(),
+                            oldestMillis(leader, group, backlog, last),
+                            deletedBefore);
+            observations.replace(key, next);
+        });
     }
 
     /**
@@ -188,9 +187,8 @@ public final class ObservedShares {
             Observation seen = idle.remove(new Key(report.groupId(), report.partition()));
             all.add(seen == null ? report : report.withAge(seen.age(report.backlog(), nowMillis)));
         }
-        idle.forEach(
-                (key, seen) ->
-                        all.add(seen.asIdle(key).withAge(seen.age(seen.backlog(), nowMillis))));
+        idle.forEach((key, seen) ->
+                all.add(seen.asIdle(key).withAge(seen.age(seen.backlog(), nowMillis))));
         return all;
     }
 
@@ -204,12 +202,11 @@ public final class ObservedShares {
     /** Forgets deleted groups, and partitions that this node no longer leads. */
     public void expire() {
         long oldestKept = clock.epochMillis() - EXPIRY.toMillis();
-        observations.forEach(
-                (key, seen) -> {
-                    if ((!seen.leader().isLeading() || seen.atMillis() < oldestKept)
-                            && observations.remove(key, seen)) {
-                        memory.add(-ENTRY_BYTES);
-                    }
-                });
+        observations.forEach((key, seen) -> {
+            if ((!seen.leader().isLeading() || seen.atMillis() < oldestKept)
+                    && observations.remove(key, seen)) {
+                memory.add(-ENTRY_BYTES);
+            }
+        });
     }
 }

@@ -55,13 +55,12 @@ final class PassedJobs {
             TopicImage topic, HoldPolicy policy, Readers readers, long from, long end) {
         long skippedEnd = searchEnd(topic, policy, readers);
         return search.firstOffset(from, Math.min(end, skippedEnd), UnclaimedJobs.Scope.FUTURE)
-                .thenApply(
-                        offset -> {
-                            if (offset != Hold.NO_RECORD
-                                    && policy.skippedEnd(id.partition()) < skippedEnd) {
-                                recorder.recordSkipInBackground(topic, id.partition(), skippedEnd);
-                            }
-                            return offset;
-                        });
+                .thenApply(offset -> {
+                    if (offset != Hold.NO_RECORD
+                            && policy.skippedEnd(id.partition()) < skippedEnd) {
+                        recorder.recordSkipInBackground(topic, id.partition(), skippedEnd);
+                    }
+                    return offset;
+                });
     }
 }

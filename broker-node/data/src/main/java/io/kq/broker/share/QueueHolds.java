@@ -181,24 +181,22 @@ public final class QueueHolds implements Holder {
         int partition = key.partition().partition();
         boolean delays = groups.rules(key.groupId()).delays();
         return groups.readersOf(key.partition(), policy)
-                .thenCompose(
-                        readers -> {
-                            long unclaimedEnd = Math.min(offset, readers.claimedFrom());
-                            if (unclaimedEnd <= from) {
-                                return completedFuture(behindJobs);
-                            }
-                            if (delays) {
-                                return completedFuture(
-                                        ShareSnapshot.startingAt(
-                                                from, epoch, new Skipped(offset, true)));
-                            }
-                            // A read-only copy gets its holders config only from its source.
-                            boolean recordable = policy.stored().isPresent() || !topic.isReadOnly();
-                            return !recordable || unclaimedEnd <= policy.skippedEnd(partition)
-                                    ? completedFuture(behindJobs)
-                                    : recorder.recordSkip(topic, partition, unclaimedEnd)
-                                            .thenApply(stored -> behindJobs);
-                        });
+                .thenCompose(readers -> {
+                    long unclaimedEnd = Math.min(offset, readers.claimedFrom());
+                    if (unclaimedEnd <= from) {
+                        return completedFuture(behindJobs);
+                    }
+                    if (delays) {
+                        return completedFuture(
+                                ShareSnapshot.startingAt(from, epoch, new Skipped(offset, true)));
+                    }
+                    // A read-only copy gets its holders config only from its source.
+                    boolean recordable = policy.stored().isPresent() || !topic.isReadOnly();
+                    return !recordable || unclaimedEnd <= policy.skippedEnd(partition)
+                            ? completedFuture(behindJobs)
+                            : recorder.recordSkip(topic, partition, unclaimedEnd)
+                                    .thenApply(stored -> behindJobs);
+                });
     }
 
     private HoldPolicy policyOf(TopicImage topic) {
@@ -249,16 +247,15 @@ public final class QueueHolds implements Holder {
     @Override
     public CompletableFuture<Void> prepare(PartitionLeader leader) {
         return recorder.recordJob(leader.topicId())
-                .exceptionally(
-                        failure -> {
-                            throw new RejectedException(
-                                    ErrorCode.NOT_READY,
-                                    "Topic '"
-                                            + leader.partition().topic()
-                                            + "' must record its first scheduled job in"
-                                            + " share.retention.holders, which failed: "
-                                            + Failures.rejection(failure).getMessage());
-                        });
+                .exceptionally(failure -> {
+                    throw new RejectedException(
+                            ErrorCode.NOT_READY,
+                            "Topic '"
+                                    + leader.partition().topic()
+                                    + "' must record its first scheduled job in"
+                                    + " share.retention.holders, which failed: "
+                                    + Failures.rejection(failure).getMessage());
+                });
     }
 
     /**
@@ -286,12 +283,10 @@ public final class QueueHolds implements Holder {
     private long holdMillis(TopicIdPartition id) {
         MetadataImage image = metadata.get();
         return image.topic(id.topicId())
-                .filter(
-                        topic ->
-                                !groups.delaying().isEmpty()
-                                        || recorder.hasJobs(topic)
-                                        || policyOf(topic)
-                                                .needsSearch(topic, image, id.partition()))
+                .filter(topic ->
+                        !groups.delaying().isEmpty()
+                                || recorder.hasJobs(topic)
+                                || policyOf(topic).needsSearch(topic, image, id.partition()))
                 .map(topic -> policyOf(topic).millis())
                 .orElse(OFF);
     }
@@ -332,14 +327,13 @@ public final class QueueHolds implements Holder {
                 expiring.computeIfAbsent(
                         leader, first -> new RetentionHolds(leader, partitions, groups, recorder));
         return check.check(topic, policyOf(topic), expiry)
-                .thenApply(
-                        holds -> {
-                            setFull(
-                                    leader,
-                                    check.overSizeLimit()
-                                            .map(hold -> new Full(hold, topic.configs(), expiry)));
-                            return holds;
-                        })
+                .thenApply(holds -> {
+                    setFull(
+                            leader,
+                            check.overSizeLimit()
+                                    .map(hold -> new Full(hold, topic.configs(), expiry)));
+                    return holds;
+                })
                 .exceptionally(
                         Bugs.orElse("Failed to check the holds on expired records", unchecked))
                 .whenComplete((holds, failure) -> asking.remove(leader));
@@ -451,26 +445,25 @@ public final class QueueHolds implements Holder {
      */
     public CompletableFuture<SchedulingLimits> limitsOf(TopicImage topic, TopicSettings settings) {
         return groups.find()
-                .thenApply(
-                        lookup -> {
-                            List<ShareGroupConfig> readers = readersOf(topic, lookup);
-                            HoldPolicy policy = policyOf(topic);
-                            boolean hasGroup = !readers.isEmpty();
-                            JobLifetime lifetime =
-                                    JobLifetime.of(
-                                            topic,
-                                            settings,
-                                            hasGroup || policy.strict() ? policy : HoldPolicy.OFF);
-                            boolean unlimited =
-                                    lifetime.strict()
-                                            && readers.stream()
-                                                    .allMatch(one -> one.deadLetters().isEmpty());
-                            return new SchedulingLimits(
-                                    unlimited ? -1 : lifetime.millis(),
-                                    hasGroup,
-                                    lifetime.isSizeLimited(),
-                                    hasGroup && readers.stream().allMatch(lifetime::savesJobsOf));
-                        });
+                .thenApply(lookup -> {
+                    List<ShareGroupConfig> readers = readersOf(topic, lookup);
+                    HoldPolicy policy = policyOf(topic);
+                    boolean hasGroup = !readers.isEmpty();
+                    JobLifetime lifetime =
+                            JobLifetime.of(
+                                    topic,
+                                    settings,
+                                    hasGroup || policy.strict() ? policy : HoldPolicy.OFF);
+                    boolean unlimited =
+                            lifetime.strict()
+                                    && readers.stream()
+                                            .allMatch(one -> one.deadLetters().isEmpty());
+                    return new SchedulingLimits(
+                            unlimited ? -1 : lifetime.millis(),
+                            hasGroup,
+                            lifetime.isSizeLimited(),
+                            hasGroup && readers.stream().allMatch(lifetime::savesJobsOf));
+                });
     }
 
     private List<ShareGroupConfig> readersOf(TopicImage topic, HoldingGroups.Lookup lookup) {

@@ -92,22 +92,20 @@ final class RetentionHolds {
      */
     CompletableFuture<List<Hold>> check(TopicImage topic, HoldPolicy policy, Expiry expiry) {
         return groups.readersOf(leader.log().partition(), policy)
-                .thenCompose(
-                        readers -> {
-                            recorder.update(topic.id(), readers.lookup());
-                            return HoldingGroups.all(
-                                    Stream.concat(
-                                            readers.groups().stream()
-                                                    .map(group -> claimOf(group, policy, expiry)),
-                                            Stream.of(
-                                                    claim(
-                                                            Hold.Kind.UNCLAIMED_JOBS,
-                                                            "",
-                                                            false,
-                                                            firstUnclaimed(
-                                                                    topic, readers, policy,
-                                                                    expiry)))));
-                        })
+                .thenCompose(readers -> {
+                    recorder.update(topic.id(), readers.lookup());
+                    return HoldingGroups.all(
+                            Stream.concat(
+                                    readers.groups().stream()
+                                            .map(group -> claimOf(group, policy, expiry)),
+                                    Stream.of(
+                                            claim(
+                                                    Hold.Kind.UNCLAIMED_JOBS,
+                                                    "",
+                                                    false,
+                                                    firstUnclaimed(
+                                                            topic, readers, policy, expiry)))));
+                })
                 .thenApply(claims -> atLimits(claims, policy, expiry));
     }
 
@@ -148,14 +146,12 @@ final class RetentionHolds {
         ShareStart start = requireNonNull(group.starts().get(key.partition()));
         return completedFuture(start)
                 .thenCompose(at -> partitions.describe(key, leader, at))
-                .thenCompose(
-                        backlog ->
-                                backlog.startOffset() < 0
-                                                && !groups.rules(group.id()).readsEarlierRecords()
-                                        ? completedFuture(Hold.NO_RECORD)
-                                        : partitions
-                                                .open(key, leader, start, -1)
-                                                .thenCompose(share -> share.hold(deadLetterEnd)));
+                .thenCompose(backlog ->
+                        backlog.startOffset() < 0 && !groups.rules(group.id()).readsEarlierRecords()
+                                ? completedFuture(Hold.NO_RECORD)
+                                : partitions
+                                        .open(key, leader, start, -1)
+                                        .thenCompose(share -> share.hold(deadLetterEnd)));
     }
 
     private CompletableFuture<Long> firstUnclaimed(
@@ -200,13 +196,12 @@ final class RetentionHolds {
                 new DownloadWait(partitions.host().environment(), disk, deadlineNanos);
         return completedFuture(search)
                 .thenComposeAsync(download::run, disk)
-                .thenApply(
-                        offset -> {
-                            if (offset != Hold.NO_RECORD) {
-                                recorder.onScheduledJob(topic);
-                            }
-                            return offset;
-                        });
+                .thenApply(offset -> {
+                    if (offset != Hold.NO_RECORD) {
+                        recorder.onScheduledJob(topic);
+                    }
+                    return offset;
+                });
     }
 
     /**
@@ -217,11 +212,10 @@ final class RetentionHolds {
     private List<Hold> atLimits(List<Claim> claims, HoldPolicy policy, Expiry expiry) {
         List<Hold> holds =
                 claims.stream()
-                        .map(
-                                claim ->
-                                        claim.saves() || policy.strict()
-                                                ? claim.hold()
-                                                : claim.hold().notBefore(expiry.forcedEnd()))
+                        .map(claim ->
+                                claim.saves() || policy.strict()
+                                        ? claim.hold()
+                                        : claim.hold().notBefore(expiry.forcedEnd()))
                         .toList();
         long logStart = leader.reads().logStartOffset();
         long heldFrom =

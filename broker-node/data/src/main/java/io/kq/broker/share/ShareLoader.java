@@ -102,10 +102,8 @@ final class ShareLoader {
                                 download.run(
                                         () -> completedFuture(leader.reads().endOfEpoch(epoch))),
                         disk)
-                .thenApply(
-                        end ->
-                                claim.withFinished(
-                                        confirmed.finished().within(from, end.endOffset())));
+                .thenApply(end ->
+                        claim.withFinished(confirmed.finished().within(from, end.endOffset())));
     }
 
     private void attempt(int failures) {
@@ -118,14 +116,13 @@ final class ShareLoader {
                         .thenComposeAsync(
                                 stored -> download.run(() -> reconcileWithLog(stored, sentNanos)),
                                 disk)
-                        .whenComplete(
-                                (claim, failure) -> {
-                                    if (failure == null) {
-                                        result.complete(claim);
-                                    } else {
-                                        onFailed(Failures.rejection(failure), failures);
-                                    }
-                                });
+                        .whenComplete((claim, failure) -> {
+                            if (failure == null) {
+                                result.complete(claim);
+                            } else {
+                                onFailed(Failures.rejection(failure), failures);
+                            }
+                        });
     }
 
     private void onFailed(RejectedException error, int earlierFailures) {
@@ -167,16 +164,15 @@ final class ShareLoader {
                                 claimed.apply(SnapshotCodec.snapshot(stored.snapshot())))
                         : firstSnapshot()
                                 .thenCompose(first -> claimed.apply(first).store(Map.of())))
-                .thenApply(
-                        reconciled ->
-                                new ShareClaim(
-                                        key,
-                                        reconciled.owner(),
-                                        sentNanos,
-                                        grantedNanos,
-                                        reconciled.snapshot(),
-                                        reconciled.pages(),
-                                        stored.isStarted()));
+                .thenApply(reconciled ->
+                        new ShareClaim(
+                                key,
+                                reconciled.owner(),
+                                sentNanos,
+                                grantedNanos,
+                                reconciled.snapshot(),
+                                reconciled.pages(),
+                                stored.isStarted()));
     }
 
     /**

@@ -364,10 +364,8 @@ public final class SharePartition {
         long revision;
         try {
             revision =
-                    change(
-                            (currentRules, millis) ->
-                                    queue.acknowledge(
-                                            memberId, acknowledgements, currentRules, millis));
+                    change((currentRules, millis) ->
+                            queue.acknowledge(memberId, acknowledgements, currentRules, millis));
         } catch (RejectedException rejection) {
             return failedFuture(rejection);
         }

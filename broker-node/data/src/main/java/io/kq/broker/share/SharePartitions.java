@@ -188,15 +188,14 @@ public final class SharePartitions {
         var _ =
                 claimed.thenCompose(claim -> loader.withFinished(claim, slot.confirmed().join()))
                         .thenApply(claim -> start(claim, leader, group))
-                        .whenComplete(
-                                (share, failure) -> {
-                                    if (failure == null) {
-                                        slot.share().complete(share);
-                                    } else {
-                                        drop(slot);
-                                        slot.share().completeExceptionally(failure);
-                                    }
-                                });
+                        .whenComplete((share, failure) -> {
+                            if (failure == null) {
+                                slot.share().complete(share);
+                            } else {
+                                drop(slot);
+                                slot.share().completeExceptionally(failure);
+                            }
+                        });
         return slot.share();
     }
 
@@ -218,16 +217,14 @@ public final class SharePartitions {
         var _ =
                 completedFuture(StateCommand.read(key))
                         .thenCompose(host.environment().states()::apply)
-                        .thenAccept(
-                                stored -> {
-                                    if (hasPages(stored)) {
-                                        ShareStart start =
-                                                new ShareStart(
-                                                        stored.owner().stateEpoch(),
-                                                        ShareStart.BY_CONFIG);
-                                        var unusedShare = open(key, leader, start, -1, false);
-                                    }
-                                })
+                        .thenAccept(stored -> {
+                            if (hasPages(stored)) {
+                                ShareStart start =
+                                        new ShareStart(
+                                                stored.owner().stateEpoch(), ShareStart.BY_CONFIG);
+                                var unusedShare = open(key, leader, start, -1, false);
+                            }
+                        })
                         .exceptionally(Bugs.orSkip("Failed to preload a share partition"));
     }
 
@@ -253,10 +250,8 @@ public final class SharePartitions {
                         deadLetters,
                         log);
         ShareKey key = claim.key();
-        partition.passUnsentTo(
-                (memberId, ranges) ->
-                        nextOwners.accept(
-                                new UnsentRecords(key, leader.leaderEpoch(), memberId, ranges)));
+        partition.passUnsentTo((memberId, ranges) ->
+                nextOwners.accept(new UnsentRecords(key, leader.leaderEpoch(), memberId, ranges)));
         LedShare share =
                 new LedShare(
                         claim, partition, leader, group, responseCounter, host.environment(), log);
@@ -362,16 +357,11 @@ public final class SharePartitions {
     public CompletableFuture<ShareBacklog> endBackoffs(
             ShareKey key, PartitionLeader leader, ShareStart start) {
         return describe(key, leader, start)
-                .thenCompose(
-                        before ->
-                                before.waiting() + before.acquired() == 0
-                                        ? completedFuture(before)
-                                        : open(key, leader, start, -1)
-                                                .thenCompose(
-                                                        share ->
-                                                                retryNow(
-                                                                        share.partition(),
-                                                                        before)));
+                .thenCompose(before ->
+                        before.waiting() + before.acquired() == 0
+                                ? completedFuture(before)
+                                : open(key, leader, start, -1)
+                                        .thenCompose(share -> retryNow(share.partition(), before)));
     }
 
     /**
@@ -449,16 +439,15 @@ public final class SharePartitions {
                             Set<TopicIdPartition>,
                             CompletableFuture<Map<TopicIdPartition, ShareStart>>>
                     starts) {
-        slots.forEach(
-                (groupId, group) -> {
-                    group.values().stream().filter(SharePartitions::isUnused).forEach(this::drop);
-                    Map<TopicIdPartition, Slot> before = Map.copyOf(group);
-                    if (!before.isEmpty()) {
-                        var _ =
-                                starts.apply(groupId, before.keySet())
-                                        .thenAccept(now -> dropStale(before.values(), now));
-                    }
-                });
+        slots.forEach((groupId, group) -> {
+            group.values().stream().filter(SharePartitions::isUnused).forEach(this::drop);
+            Map<TopicIdPartition, Slot> before = Map.copyOf(group);
+            if (!before.isEmpty()) {
+                var _ =
+                        starts.apply(groupId, before.keySet())
+                                .thenAccept(now -> dropStale(before.values(), now));
+            }
+        });
     }
 
     /**
@@ -523,10 +512,9 @@ public final class SharePartitions {
         slot.confirmed().completeExceptionally(reason);
         var _ =
                 slot.share()
-                        .thenAccept(
-                                share -> {
-                                    slot.leader().readReplica().removeWatcher(share);
-                                    share.partition().end(reason);
-                                });
+                        .thenAccept(share -> {
+                            slot.leader().readReplica().removeWatcher(share);
+                            share.partition().end(reason);
+                        });
     }
 }

@@ -124,13 +124,12 @@ public final class SharePass implements PartitionPoll.Pass<List<SharePass.Taken>
             } else {
                 var _ =
                         source.share()
-                                .whenComplete(
-                                        (share, failure) -> {
-                                            if (failure == null) {
-                                                attach(share);
-                                            }
-                                            poll.onAdvanced();
-                                        });
+                                .whenComplete((share, failure) -> {
+                                    if (failure == null) {
+                                        attach(share);
+                                    }
+                                    poll.onAdvanced();
+                                });
             }
         }
     }

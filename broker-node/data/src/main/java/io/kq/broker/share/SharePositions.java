@@ -29,17 +29,15 @@ public final class SharePositions {
             Executor decoder) {
         return partitions
                 .describe(key, leader, start)
-                .thenCompose(
-                        backlog -> {
-                            if (backlog.startOffset() < 0
-                                    || (partitions.find(key).isEmpty() && !hasFinished(backlog))) {
-                                return completedFuture(SharePosition.at(backlog.startOffset()));
-                            }
-                            return partitions
-                                    .open(key, leader, start, -1)
-                                    .thenApplyAsync(
-                                            share -> share.partition().position().run(), decoder);
-                        });
+                .thenCompose(backlog -> {
+                    if (backlog.startOffset() < 0
+                            || (partitions.find(key).isEmpty() && !hasFinished(backlog))) {
+                        return completedFuture(SharePosition.at(backlog.startOffset()));
+                    }
+                    return partitions
+                            .open(key, leader, start, -1)
+                            .thenApplyAsync(share -> share.partition().position().run(), decoder);
+                });
     }
 
     private static boolean hasFinished(ShareBacklog figures) {

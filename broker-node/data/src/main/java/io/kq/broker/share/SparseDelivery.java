@@ -94,11 +94,8 @@ final class SparseDelivery {
         int spanBytes = last.position() + last.header().sizeBytes() - parts.get(0).position();
         long usedBytes =
                 parts.stream()
-                        .mapToLong(
-                                part ->
-                                        part.header().sizeBytes()
-                                                * part.count()
-                                                / part.offsetCount())
+                        .mapToLong(part ->
+                                part.header().sizeBytes() * part.count() / part.offsetCount())
                         .sum();
         return spanBytes - usedBytes > Math.max(usedBytes, SAVED_BYTES_MIN);
     }

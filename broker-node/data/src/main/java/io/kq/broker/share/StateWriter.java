@@ -165,14 +165,13 @@ final class StateWriter {
                 environment
                         .states()
                         .apply(StateCommand.write(key, next, encoded.snapshot(), encoded.pages()))
-                        .whenComplete(
-                                (state, failure) -> {
-                                    if (failure == null) {
-                                        onStored(revision.number(), sentNanos);
-                                    } else {
-                                        onFailed(Failures.rejection(failure));
-                                    }
-                                });
+                        .whenComplete((state, failure) -> {
+                            if (failure == null) {
+                                onStored(revision.number(), sentNanos);
+                            } else {
+                                onFailed(Failures.rejection(failure));
+                            }
+                        });
     }
 
     private void onStored(long revision, long sentNanos) {

@@ -68,20 +68,18 @@ final class UnclaimedJobs {
         searchedScope = scope;
         int reads = scope == Scope.SAMPLE ? SAMPLE_READS : Integer.MAX_VALUE;
         return search(Math.max(from, searchedEnd), end, scope, reads, DOWNLOAD_POLLS_MAX)
-                .exceptionallyCompose(
-                        failure ->
-                                (scope == Scope.RECENT || scope == Scope.SAMPLE)
-                                                && Failures.rejection(failure).code()
-                                                        == ErrorCode.STORAGE_FAULT
-                                        ? completedFuture(end)
-                                        : failedFuture(failure))
-                .thenApply(
-                        offset -> {
-                            if (scope != Scope.SAMPLE) {
-                                searchedEnd = Math.max(searchedEnd, offset);
-                            }
-                            return offset < end ? offset : Hold.NO_RECORD;
-                        });
+                .exceptionallyCompose(failure ->
+                        (scope == Scope.RECENT || scope == Scope.SAMPLE)
+                                        && Failures.rejection(failure).code()
+                                                == ErrorCode.STORAGE_FAULT
+                                ? completedFuture(end)
+                                : failedFuture(failure))
+                .thenApply(offset -> {
+                    if (scope != Scope.SAMPLE) {
+                        searchedEnd = Math.max(searchedEnd, offset);
+                    }
+                    return offset < end ? offset : Hold.NO_RECORD;
+                });
     }
 
     private boolean isJob(Preview.Entry record, Scope scope) {
@@ -107,22 +105,19 @@ final class UnclaimedJobs {
                             "The log is being downloaded from remote storage."));
         }
         return log.apply(new Preview.Request(offset, ENTRIES_PER_READ))
-                .thenCompose(
-                        preview -> {
-                            for (Preview.Entry record : preview.entries()) {
-                                if (isJob(record, scope)) {
-                                    return completedFuture(record.offset());
-                                }
-                            }
-                            if (preview.end() > offset) {
-                                return search(preview.end(), end, scope, readsLeft - 1, pollsLeft);
-                            }
-                            CompletableFuture<Void> pause = new CompletableFuture<>();
-                            environment
-                                    .timers()
-                                    .schedule(DOWNLOAD_POLL, () -> pause.complete(null));
-                            return pause.thenCompose(
-                                    over -> search(offset, end, scope, readsLeft, pollsLeft - 1));
-                        });
+                .thenCompose(preview -> {
+                    for (Preview.Entry record : preview.entries()) {
+                        if (isJob(record, scope)) {
+                            return completedFuture(record.offset());
+                        }
+                    }
+                    if (preview.end() > offset) {
+                        return search(preview.end(), end, scope, readsLeft - 1, pollsLeft);
+                    }
+                    CompletableFuture<Void> pause = new CompletableFuture<>();
+                    environment.timers().schedule(DOWNLOAD_POLL, () -> pause.complete(null));
+                    return pause.thenCompose(
+                            over -> search(offset, end, scope, readsLeft, pollsLeft - 1));
+                });
     }
 }

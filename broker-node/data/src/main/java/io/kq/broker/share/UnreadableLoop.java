@@ -85,21 +85,19 @@ final class UnreadableLoop {
         EventLoop timers = environment.timers();
         var _ =
                 log.read(new Preview.Request(offset, 1))
-                        .whenComplete(
-                                (preview, failure) -> {
-                                    if (failure == null && preview.end() > offset) {
-                                        timers.submit(
-                                                () -> {
-                                                    partition.onReadable(offset);
-                                                    probeAfter(failedOffset);
-                                                });
-                                    } else if (failure == null && polls < DOWNLOAD_POLLS_MAX) {
-                                        timers.schedule(
-                                                DOWNLOAD_POLL,
-                                                () -> probe(offset, failedOffset, polls + 1));
-                                    } else {
-                                        timers.schedule(RETRY, () -> probeAfter(offset));
-                                    }
+                        .whenComplete((preview, failure) -> {
+                            if (failure == null && preview.end() > offset) {
+                                timers.submit(() -> {
+                                    partition.onReadable(offset);
+                                    probeAfter(failedOffset);
                                 });
+                            } else if (failure == null && polls < DOWNLOAD_POLLS_MAX) {
+                                timers.schedule(
+                                        DOWNLOAD_POLL,
+                                        () -> probe(offset, failedOffset, polls + 1));
+                            } else {
+                                timers.schedule(RETRY, () -> probeAfter(offset));
+                            }
+                        });
     }
 }

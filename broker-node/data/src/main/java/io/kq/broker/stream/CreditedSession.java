@@ -160,12 +160,8 @@ public final class CreditedSession<T> {
      * Adds to what may be sent; negative counts as without end. Takes effect with the next drain.
      */
     public void grant(long bytes) {
-        inputs.add(
-                () ->
-                        credit =
-                                bytes < 0 || credit + bytes < credit
-                                        ? Long.MAX_VALUE
-                                        : credit + bytes);
+        inputs.add(() ->
+                credit = bytes < 0 || credit + bytes < credit ? Long.MAX_VALUE : credit + bytes);
     }
 
     /**

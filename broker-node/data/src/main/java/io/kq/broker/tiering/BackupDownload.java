@@ -163,14 +163,13 @@ final class BackupDownload {
                 stored.store().get(key, position, piece.stream().mapToInt(Block::sizeBytes).sum());
         List<BatchBytes> batches =
                 piece.stream()
-                        .map(
-                                block ->
-                                        batchesOf(
-                                                ByteBuffer.wrap(bytes)
-                                                        .slice(
-                                                                (int) (block.position() - position),
-                                                                block.sizeBytes()),
-                                                block))
+                        .map(block ->
+                                batchesOf(
+                                        ByteBuffer.wrap(bytes)
+                                                .slice(
+                                                        (int) (block.position() - position),
+                                                        block.sizeBytes()),
+                                        block))
                         .takeWhile(intact -> !intact.isEmpty())
                         .flatMap(List::stream)
                         .filter(batch -> batch.header().nextOffset() > offset)

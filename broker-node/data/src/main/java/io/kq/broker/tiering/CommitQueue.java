@@ -61,22 +61,21 @@ final class CommitQueue {
         var _ =
                 CompletableFuture.completedFuture(operation)
                         .thenCompose(peers::commit)
-                        .whenComplete(
-                                (results, failure) -> {
-                                    Bugs.reportIfBug("Failed to commit uploads", failure);
-                                    for (int i = 0; i < batch.size(); i++) {
-                                        CompletableFuture<Void> result = batch.get(i).result();
-                                        if (results == null) {
-                                            result.completeExceptionally(
-                                                    RejectionCodec.fromThrowable(failure));
-                                        } else {
-                                            results.get(i)
-                                                    .ifPresentOrElse(
-                                                            result::completeExceptionally,
-                                                            () -> result.complete(null));
-                                        }
-                                    }
-                                    sendNext();
-                                });
+                        .whenComplete((results, failure) -> {
+                            Bugs.reportIfBug("Failed to commit uploads", failure);
+                            for (int i = 0; i < batch.size(); i++) {
+                                CompletableFuture<Void> result = batch.get(i).result();
+                                if (results == null) {
+                                    result.completeExceptionally(
+                                            RejectionCodec.fromThrowable(failure));
+                                } else {
+                                    results.get(i)
+                                            .ifPresentOrElse(
+                                                    result::completeExceptionally,
+                                                    () -> result.complete(null));
+                                }
+                            }
+                            sendNext();
+                        });
     }
 }

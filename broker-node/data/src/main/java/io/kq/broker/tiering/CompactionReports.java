@@ -45,11 +45,9 @@ final class CompactionReports {
         sent =
                 CompletableFuture.allOf(
                         image.topics().values().stream()
-                                .filter(
-                                        topic ->
-                                                (seemsTierable(topic, image)
-                                                                && hasCompactedRecords(topic))
-                                                        || waitsWithoutLimit(topic, image))
+                                .filter(topic ->
+                                        (seemsTierable(topic, image) && hasCompactedRecords(topic))
+                                                || waitsWithoutLimit(topic, image))
                                 .map(topic -> new TierCommit.Compacted(topic.id()))
                                 .map(services.commits())
                                 .toArray(CompletableFuture<?>[]::new));

@@ -59,14 +59,13 @@ final class DeletedTopicPurges {
         }
         tasks.keySet().retainAll(kept.pointers().keySet());
         kept.pointers()
-                .forEach(
-                        (id, pointer) -> {
-                            Long end = ends.get(TierKeys.of(id, pointer));
-                            KeptTopic topic = kept.topics().get(id.topicId());
-                            if (end != null && end <= pointer.startOffset() && topic != null) {
-                                tasks.computeIfAbsent(id, Task::new).step(topic, pointer, end, now);
-                            }
-                        });
+                .forEach((id, pointer) -> {
+                    Long end = ends.get(TierKeys.of(id, pointer));
+                    KeptTopic topic = kept.topics().get(id.topicId());
+                    if (end != null && end <= pointer.startOffset() && topic != null) {
+                        tasks.computeIfAbsent(id, Task::new).step(topic, pointer, end, now);
+                    }
+                });
     }
 
     /** The purge of one partition. */

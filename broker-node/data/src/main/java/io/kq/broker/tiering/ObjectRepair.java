@@ -85,9 +85,8 @@ record ObjectRepair(LedLog log, StoredTier stored, boolean mayPad) {
         Optional<byte[]> footer =
                 log.producersAt(object.endOffset()).stream()
                         .flatMap(producers -> Stream.of(producers, withoutIdle(producers)))
-                        .flatMap(
-                                producers ->
-                                        fitted(index.with(aborted, producers), object).stream())
+                        .flatMap(producers ->
+                                fitted(index.with(aborted, producers), object).stream())
                         .findFirst();
         if (footer.isEmpty()) {
             return false;

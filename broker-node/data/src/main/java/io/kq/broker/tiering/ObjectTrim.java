@@ -56,13 +56,12 @@ public record ObjectTrim(StoredTier stored) {
                 shortest = intact.isPresent() ? intact : shortest;
             }
         }
-        return shortest.map(
-                found ->
-                        found.footer()
-                                .entry(
-                                        found.entry().name(),
-                                        found.entry().footerBytes(),
-                                        object.uploadedAtMillis()));
+        return shortest.map(found ->
+                found.footer()
+                        .entry(
+                                found.entry().name(),
+                                found.entry().footerBytes(),
+                                object.uploadedAtMillis()));
     }
 
     /**

@@ -50,11 +50,10 @@ public record PointPins(
         long queuedMillis =
                 pins.stream().filter(Pin::hasQueue).mapToLong(Pin::takenAtMillis).max().orElse(0);
         return pins.stream()
-                .map(
-                        pin ->
-                                !pin.hasQueue() && pin.takenAtMillis() < queuedMillis
-                                        ? pin.withAllJobsUnfinished()
-                                        : pin)
+                .map(pin ->
+                        !pin.hasQueue() && pin.takenAtMillis() < queuedMillis
+                                ? pin.withAllJobsUnfinished()
+                                : pin)
                 .toList();
     }
 
@@ -110,10 +109,8 @@ public record PointPins(
                 || image.tiers().kept().pointersOf(topicId).entrySet().stream()
                         .flatMap(at -> of(TierKeys.of(at.getKey(), at.getValue())).stream())
                         .filter(pin -> !pin.range().isEmpty())
-                        .anyMatch(
-                                pin ->
-                                        !pin.hasExpired(
-                                                Long.MAX_VALUE, pin.takenAtMillis(), nowMillis));
+                        .anyMatch(pin ->
+                                !pin.hasExpired(Long.MAX_VALUE, pin.takenAtMillis(), nowMillis));
     }
 
     /**

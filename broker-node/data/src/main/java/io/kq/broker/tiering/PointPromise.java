@@ -81,11 +81,7 @@ public record PointPromise(long takenAtMillis, Map<TierId, Topic> topics, boolea
         int index = keys.partition().partition();
         return Optional.ofNullable(topics.get(keys.tier()))
                 .filter(topic -> index < topic.partitions().size())
-                .map(
-                        topic ->
-                                new Pin(
-                                        takenAtMillis,
-                                        topic.retention(),
-                                        topic.partitions().get(index)));
+                .map(topic ->
+                        new Pin(takenAtMillis, topic.retention(), topic.partitions().get(index)));
     }
 }

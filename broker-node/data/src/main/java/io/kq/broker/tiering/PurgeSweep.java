@@ -172,9 +172,8 @@ final class PurgeSweep {
                         .store()
                         .list(stored.keys().logPrefix(), afterKey, OBJECTS_PER_STEP)
                         .stream()
-                        .takeWhile(
-                                object ->
-                                        TierKeys.baseOffsetOf(object.name()).orElse(-1) < endOffset)
+                        .takeWhile(object ->
+                                TierKeys.baseOffsetOf(object.name()).orElse(-1) < endOffset)
                         .toList();
         for (StoredObject object : page) {
             if (TierKeys.hasRecords(object.name())) {

@@ -42,12 +42,11 @@ public final class RetentionReport {
     /** Follows the metadata until the result is closed. Any thread. */
     public AutoCloseable start() {
         AutoCloseable subscription =
-                metadata.subscribe(
-                        delta -> {
-                            if (isNeeded(delta.after())) {
-                                loop.submit(this::send);
-                            }
-                        });
+                metadata.subscribe(delta -> {
+                    if (isNeeded(delta.after())) {
+                        loop.submit(this::send);
+                    }
+                });
         return () -> {
             closed = true;
             subscription.close();
@@ -67,15 +66,12 @@ public final class RetentionReport {
         sending = true;
         var _ =
                 commits.commit(new TierCommit.RecordRetention(own))
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        LOG.debug(
-                                                "Failed to record the retention, retrying",
-                                                failure);
-                                    }
-                                    loop.submit(() -> loop.schedule(RETRY, this::sendAgain));
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                LOG.debug("Failed to record the retention, retrying", failure);
+                            }
+                            loop.submit(() -> loop.schedule(RETRY, this::sendAgain));
+                        });
     }
 
     private void sendAgain() {

@@ -86,11 +86,10 @@ final class SweepLimit {
         TierKeys keys = TierKeys.of(log.id(), current);
         long purgedEnd = pins.purgedEnd(keys);
         List<Pin> older = new ArrayList<>(pins.of(keys));
-        older.removeIf(
-                pin ->
-                        pin.range().sequence() >= next.sequence()
-                                || pin.range().isEmpty()
-                                || pin.range().endOffset() <= purgedEnd);
+        older.removeIf(pin ->
+                pin.range().sequence() >= next.sequence()
+                        || pin.range().isEmpty()
+                        || pin.range().endOffset() <= purgedEnd);
         if (older.isEmpty() || older.stream().anyMatch(Pin::isUnlimited)) {
             return older.isEmpty();
         }
@@ -163,10 +162,8 @@ final class SweepLimit {
 
     private static boolean recordsExpiry(Pin pin, PointPins points) {
         return points.promises().stream()
-                .anyMatch(
-                        point ->
-                                point.takenAtMillis() == pin.takenAtMillis()
-                                        && point.recordsExpiry());
+                .anyMatch(point ->
+                        point.takenAtMillis() == pin.takenAtMillis() && point.recordsExpiry());
     }
 
     /**

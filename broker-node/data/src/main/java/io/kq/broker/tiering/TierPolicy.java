@@ -5,8 +5,8 @@ import io.kq.log.remote.format.TierEntry;
 import io.kq.log.retention.RetentionPolicy;
 import io.kq.log.retention.SegmentFacts;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,10 +29,8 @@ final class TierPolicy {
         boolean sealed =
                 segments.stream()
                         .limit(Math.max(0, segments.size() - 1))
-                        .anyMatch(
-                                one ->
-                                        one.endOffset() > uploadedEnd
-                                                && one.endOffset() <= stableEnd);
+                        .anyMatch(one ->
+                                one.endOffset() > uploadedEnd && one.endOffset() <= stableEnd);
         return stableEnd > uploadedEnd
                 && (sealed
                         || lagBytes >= config.objectBytes()

@@ -77,11 +77,10 @@ final class TierRemoval {
         purges.step(image.tiers().kept(), first ? pins.get().purges() : List.of(), now);
         Optional<TierId> due =
                 image.tiers().tombstones().stream()
-                        .filter(
-                                tier ->
-                                        now.isAtLeast(
-                                                services.config().deleteDelay(),
-                                                since.getOrDefault(tier, now)))
+                        .filter(tier ->
+                                now.isAtLeast(
+                                        services.config().deleteDelay(),
+                                        since.getOrDefault(tier, now)))
                         .filter(tier -> !pins.get().keeps(tier, image, now.millis()))
                         .findFirst();
         if (!first || due.isEmpty()) {
@@ -102,16 +101,12 @@ final class TierRemoval {
                 CompletableFuture.allOf(
                         image.tiers().kept().topics().values().stream()
                                 .filter(topic -> topic.purgeAtMillis(createdAt) <= now.millis())
-                                .filter(
-                                        topic ->
-                                                !pins.get()
-                                                        .keepsDeleted(
-                                                                topic.id(), image, now.millis()))
+                                .filter(topic ->
+                                        !pins.get().keepsDeleted(topic.id(), image, now.millis()))
                                 .limit(DELETIONS_PER_STEP)
-                                .map(
-                                        topic ->
-                                                services.commits()
-                                                        .apply(new TierCommit.Expired(topic.id())))
+                                .map(topic ->
+                                        services.commits()
+                                                .apply(new TierCommit.Expired(topic.id())))
                                 .toArray(CompletableFuture<?>[]::new));
     }
 

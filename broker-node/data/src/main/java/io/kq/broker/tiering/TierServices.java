@@ -37,10 +37,9 @@ record TierServices(
     }
 
     ObjectStore store() {
-        return configured.orElseThrow(
-                () ->
-                        new RejectedException(
-                                ErrorCode.FAILED_PRECONDITION,
-                                "remote.storage.url is not set on this node"));
+        return configured.orElseThrow(() ->
+                new RejectedException(
+                        ErrorCode.FAILED_PRECONDITION,
+                        "remote.storage.url is not set on this node"));
     }
 }

@@ -150,11 +150,10 @@ final class TierUpload {
 
     private static ProducerSnapshot producersAt(LedLog log, long offset) {
         return log.producersAt(offset)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.OFFSET_OUT_OF_RANGE,
-                                        "the records were deleted during their upload"));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.OFFSET_OUT_OF_RANGE,
+                                "the records were deleted during their upload"));
     }
 
     /**

@@ -131,11 +131,10 @@ final class TierWriter {
         MetadataImage image = services.image().get();
         Optional<TopicImage> topic = image.topic(log.id().topicId()).filter(image::hasTier);
         // The end of a failover's hold can delete records by mistake, as a lower limit can.
-        topic.map(
-                        one ->
-                                CleanupHold.applies(one, image)
-                                        ? RetentionPolicy.keepAll()
-                                        : retention.apply(one))
+        topic.map(one ->
+                        CleanupHold.applies(one, image)
+                                ? RetentionPolicy.keepAll()
+                                : retention.apply(one))
                 .ifPresent(policy -> retentionChanges.observe(policy, now));
         if (topic.isEmpty()
                 || !log.isLeading()

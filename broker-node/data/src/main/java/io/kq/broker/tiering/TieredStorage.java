@@ -26,8 +26,7 @@ public record TieredStorage(
 
     /** The objects that reads have found missing or damaged, and that a tier still needs. */
     public List<DamagedObject> damaged(MetadataImage image) {
-        return reads.damaged(
-                object ->
-                        image.tiers().pointer(object.id()).filter(object::isNeededBy).isPresent());
+        return reads.damaged(object ->
+                image.tiers().pointer(object.id()).filter(object::isNeededBy).isPresent());
     }
 }

@@ -221,17 +221,14 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
             MetadataImage image, Map<TopicIdPartition, Long> starts) {
         Map<Integer, CommitQueue> byLeader = new HashMap<>();
         List<CompletableFuture<Void>> commits = new ArrayList<>();
-        starts.forEach(
-                (id, start) -> {
-                    PartitionImage partition = image.partition(id).orElseThrow();
-                    CommitQueue queue =
-                            byLeader.computeIfAbsent(
-                                    partition.leader(), leader -> new CommitQueue(leader, peers));
-                    commits.add(
-                            queue.commit(
-                                    new TierCommit.AdvanceStart(
-                                            id, partition.leaderEpoch(), start)));
-                });
+        starts.forEach((id, start) -> {
+            PartitionImage partition = image.partition(id).orElseThrow();
+            CommitQueue queue =
+                    byLeader.computeIfAbsent(
+                            partition.leader(), leader -> new CommitQueue(leader, peers));
+            commits.add(
+                    queue.commit(new TierCommit.AdvanceStart(id, partition.leaderEpoch(), start)));
+        });
         return CompletableFuture.allOf(commits.toArray(CompletableFuture<?>[]::new));
     }
 
@@ -257,10 +254,9 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
             tier.writer().hurry(endOffset);
             stepSoon(tier);
         }
-        return peers.whenApplied(
-                image ->
-                        image.tiers().pointer(partition).map(TierPointer::endOffset).orElse(0L)
-                                >= endOffset);
+        return peers.whenApplied(image ->
+                image.tiers().pointer(partition).map(TierPointer::endOffset).orElse(0L)
+                        >= endOffset);
     }
 
     @Override
@@ -358,20 +354,18 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
         rollbackChecks.tick();
         MetadataImage image = host.metadata().image();
         led.values()
-                .removeIf(
-                        tier ->
-                                !tier.leader().isLeading()
-                                        || !tieredTopics.contains(tier.leader().topicId()));
+                .removeIf(tier ->
+                        !tier.leader().isLeading()
+                                || !tieredTopics.contains(tier.leader().topicId()));
         tieredTopics.forEach(id -> image.topic(id).ifPresent(topic -> addLed(topic, partitions)));
         downloads
                 .keySet()
-                .removeIf(
-                        id ->
-                                led.containsKey(id)
-                                        || image.tiers().pointer(id).isEmpty()
-                                        || image.partition(id)
-                                                .filter(at -> at.leader() == host.nodeId())
-                                                .isEmpty());
+                .removeIf(id ->
+                        led.containsKey(id)
+                                || image.tiers().pointer(id).isEmpty()
+                                || image.partition(id)
+                                        .filter(at -> at.leader() == host.nodeId())
+                                        .isEmpty());
         for (LedTier tier : led.values()) {
             try {
                 tier.observe(image, Moment.of(host.clock()));
@@ -415,11 +409,10 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
     private void submit(AtomicBoolean busy, Consumer<Moment> step) {
         if (!scheduler.isShutdown() && busy.compareAndSet(false, true)) {
             workers.execute(
-                    guarded(
-                            () -> {
-                                step.accept(Moment.of(host.clock()));
-                                busy.set(false);
-                            }));
+                    guarded(() -> {
+                        step.accept(Moment.of(host.clock()));
+                        busy.set(false);
+                    }));
         }
     }
 
@@ -448,26 +441,24 @@ public final class Tiering implements TierLinks, Holder, AutoCloseable {
         return services.commits()
                 .apply(new TierCommit.AdvanceStart(partition, leaderEpoch, offset))
                 .thenCompose(committed -> peers.whenApplied(shown))
-                .handle(
-                        (applied, failure) -> {
-                            if (!Boolean.TRUE.equals(applied)) {
-                                String cause =
-                                        failure == null
-                                                ? "this node has not applied it"
-                                                : RejectionCodec.fromThrowable(failure)
-                                                        .getMessage();
-                                throw new RejectedException(
-                                                ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                                                "the controller did not confirm the deletion of the"
-                                                        + " records before offset "
-                                                        + offset
-                                                        + ": "
-                                                        + cause
-                                                        + "; repeat the deletion")
-                                        .indefinite();
-                            }
-                            return offset;
-                        });
+                .handle((applied, failure) -> {
+                    if (!Boolean.TRUE.equals(applied)) {
+                        String cause =
+                                failure == null
+                                        ? "this node has not applied it"
+                                        : RejectionCodec.fromThrowable(failure).getMessage();
+                        throw new RejectedException(
+                                        ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                                        "the controller did not confirm the deletion of the"
+                                                + " records before offset "
+                                                + offset
+                                                + ": "
+                                                + cause
+                                                + "; repeat the deletion")
+                                .indefinite();
+                    }
+                    return offset;
+                });
     }
 
     @Override

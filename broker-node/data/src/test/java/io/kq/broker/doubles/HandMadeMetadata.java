@@ -202,38 +202,30 @@ public final class HandMadeMetadata implements MetadataSource {
             List<Integer> isr,
             int epochs,
             boolean unclean) {
-        change(
-                i -> {
-                    TopicImage topic = i.topic(name).orElseThrow();
-                    List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
-                    PartitionImage old = partitions.get(index);
-                    partitions.set(
-                            index,
-                            new PartitionImage(
-                                    replicas,
-                                    isr,
-                                    List.of(),
-                                    leader,
-                                    old.leaderEpoch() + epochs,
-                                    old.partitionEpoch() + 1,
-                                    List.of(),
-                                    List.of(),
-                                    List.of(),
-                                    unclean
-                                            ? old.leaderEpoch() + epochs
-                                            : old.uncleanElectionEpoch(),
-                                    old.lateCommitEpoch(),
-                                    0));
-                    TopicImage changed =
-                            new TopicImage(
-                                    topic.id(),
-                                    name,
-                                    partitions,
-                                    topic.configs(),
-                                    topic.internal(),
-                                    0);
-                    return with(i, i.brokers(), i.topics().plus(name, changed));
-                });
+        change(i -> {
+            TopicImage topic = i.topic(name).orElseThrow();
+            List<PartitionImage> partitions = new ArrayList<>(topic.partitions());
+            PartitionImage old = partitions.get(index);
+            partitions.set(
+                    index,
+                    new PartitionImage(
+                            replicas,
+                            isr,
+                            List.of(),
+                            leader,
+                            old.leaderEpoch() + epochs,
+                            old.partitionEpoch() + 1,
+                            List.of(),
+                            List.of(),
+                            List.of(),
+                            unclean ? old.leaderEpoch() + epochs : old.uncleanElectionEpoch(),
+                            old.lateCommitEpoch(),
+                            0));
+            TopicImage changed =
+                    new TopicImage(
+                            topic.id(), name, partitions, topic.configs(), topic.internal(), 0);
+            return with(i, i.brokers(), i.topics().plus(name, changed));
+        });
     }
 
     /** The cluster is at this metadata version. It starts at the newest. */

@@ -365,10 +365,9 @@ public final class MemoryLog implements PartitionLog {
                 .filter(b -> b.header().maxTimestamp() >= timestampMillis)
                 .filter(b -> b.header().nextOffset() <= upperBound)
                 .findFirst()
-                .map(
-                        b ->
-                                new TimestampAndOffset(
-                                        b.header().baseTimestamp(), b.header().baseOffset()));
+                .map(b ->
+                        new TimestampAndOffset(
+                                b.header().baseTimestamp(), b.header().baseOffset()));
     }
 
     @Override

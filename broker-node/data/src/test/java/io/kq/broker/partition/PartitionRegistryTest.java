@@ -210,16 +210,12 @@ class PartitionRegistryTest {
     private static void assertRefusesLargerBatches(PartitionLeader leader) {
         Turn turn = new Turn(Clock.system());
         turn.begin();
-        assertThatThrownBy(
-                        () ->
-                                leader.append(
-                                        List.of(
-                                                new PendingAppend(
-                                                        Batches.opaque(1, 100),
-                                                        Acks.NONE,
-                                                        0,
-                                                        null)),
-                                        turn))
+        assertThatThrownBy(() ->
+                        leader.append(
+                                List.of(
+                                        new PendingAppend(
+                                                Batches.opaque(1, 100), Acks.NONE, 0, null)),
+                                turn))
                 .hasMessage("too large");
         turn.end();
     }
@@ -424,11 +420,10 @@ class PartitionRegistryTest {
     void deletesLogsInBatchesWithoutDelayingNewLogs() {
         CompletableFuture<Void> go = new CompletableFuture<>();
         AtomicInteger rounds = new AtomicInteger();
-        store.beforeDeleting(
-                () -> {
-                    rounds.incrementAndGet();
-                    go.join();
-                });
+        store.beforeDeleting(() -> {
+            rounds.incrementAndGet();
+            go.join();
+        });
         metadata.topic("old", Map.of(), 1, 1, 1, 1, 1, 1, 1, 1);
         IntStream.range(0, 8).forEach(partition -> leaderOf("old", partition));
 

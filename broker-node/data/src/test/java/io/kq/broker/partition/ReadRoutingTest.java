@@ -101,10 +101,8 @@ class ReadRoutingTest {
             Subscribe asked = first.join().subscription();
             List<BatchBytes> batches =
                     LongStream.of(baseOffsets)
-                            .mapToObj(
-                                    base ->
-                                            BatchBytes.of(
-                                                    Batches.sent(base, asked.leaderEpoch(), 5)))
+                            .mapToObj(base ->
+                                    BatchBytes.of(Batches.sent(base, asked.leaderEpoch(), 5)))
                             .toList();
             follower().pushed(asked.generation(), asked.leaderEpoch(), highWatermark, 0, batches);
         }

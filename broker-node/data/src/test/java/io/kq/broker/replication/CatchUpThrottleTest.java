@@ -123,13 +123,12 @@ class CatchUpThrottleTest {
         for (int i = 0; i < batches; i++) {
             PendingAppend offer =
                     new PendingAppend(Batches.opaque(1, payloadBytes), Acks.NONE, 0, null);
-            betweenTicks(
-                    () -> {
-                        Turn turn = new Turn(clock);
-                        turn.begin();
-                        leader.append(List.of(offer), turn);
-                        turn.end();
-                    });
+            betweenTicks(() -> {
+                Turn turn = new Turn(clock);
+                turn.begin();
+                leader.append(List.of(offer), turn);
+                turn.end();
+            });
         }
     }
 

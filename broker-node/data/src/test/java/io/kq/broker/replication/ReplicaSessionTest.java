@@ -54,12 +54,11 @@ class ReplicaSessionTest {
                     new PartitionDependencies(
                             NoOtherNodes.outside().leaders(),
                             (brokerEpoch, proposals) -> {
-                                proposals.forEach(
-                                        each ->
-                                                proposed.add(
-                                                        each.members().stream()
-                                                                .map(Member::brokerId)
-                                                                .toList()));
+                                proposals.forEach(each ->
+                                        proposed.add(
+                                                each.members().stream()
+                                                        .map(Member::brokerId)
+                                                        .toList()));
                                 return new CompletableFuture<>();
                             },
                             // Who is subscribed may be behind for an hour.

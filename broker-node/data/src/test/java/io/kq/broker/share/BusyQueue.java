@@ -151,11 +151,9 @@ final class BusyQueue implements StatePartition.Log, Previews {
         var _ =
                 partition
                         .confirmOwner(clock.nanoTime())
-                        .thenRun(
-                                () ->
-                                        loop.schedule(
-                                                Duration.ofMillis(millis),
-                                                () -> accept(member, jobs)));
+                        .thenRun(() ->
+                                loop.schedule(
+                                        Duration.ofMillis(millis), () -> accept(member, jobs)));
         return true;
     }
 
@@ -172,12 +170,11 @@ final class BusyQueue implements StatePartition.Log, Previews {
     private void accept(AcquireRequest member, List<AcquiredRange> jobs) {
         List<Acknowledgement> accepts =
                 jobs.stream()
-                        .map(
-                                one ->
-                                        new Acknowledgement(
-                                                one.firstOffset(),
-                                                one.lastOffset(),
-                                                AcknowledgeType.ACCEPT))
+                        .map(one ->
+                                new Acknowledgement(
+                                        one.firstOffset(),
+                                        one.lastOffset(),
+                                        AcknowledgeType.ACCEPT))
                         .toList();
         assertThat(partition.acknowledge(member.memberId(), accepts)).isNotCompletedExceptionally();
         acceptedCount += jobs.stream().mapToLong(AcquiredRange::count).sum();
@@ -214,14 +211,12 @@ final class BusyQueue implements StatePartition.Log, Previews {
                         request.offset(),
                         end,
                         LongStream.range(request.offset(), end)
-                                .mapToObj(
-                                        at ->
-                                                new Preview.Entry(
-                                                        at,
-                                                        0,
-                                                        0,
-                                                        new RecordKey(
-                                                                "", random.nextInt(keyCount))))
+                                .mapToObj(at ->
+                                        new Preview.Entry(
+                                                at,
+                                                0,
+                                                0,
+                                                new RecordKey("", random.nextInt(keyCount))))
                                 .toList()));
     }
 }

@@ -170,17 +170,12 @@ final class DeliveryHistory {
     void refused(int leaderEpoch, String member, List<Acknowledgement> outcomes) {
         check(
                 !outcomes.stream()
-                        .allMatch(
-                                one ->
-                                        log.records().containsKey(one.firstOffset())
-                                                && (one.firstOffset() >= expiredEnd
-                                                        || at(leaderEpoch)
-                                                                .holds(member, one.firstOffset()))
-                                                && at(leaderEpoch)
-                                                        .mustApply(
-                                                                member,
-                                                                one.firstOffset(),
-                                                                one.type())),
+                        .allMatch(one ->
+                                log.records().containsKey(one.firstOffset())
+                                        && (one.firstOffset() >= expiredEnd
+                                                || at(leaderEpoch).holds(member, one.firstOffset()))
+                                        && at(leaderEpoch)
+                                                .mustApply(member, one.firstOffset(), one.type())),
                 "cannot be acknowledged by its last holder",
                 outcomes.get(0).firstOffset());
     }

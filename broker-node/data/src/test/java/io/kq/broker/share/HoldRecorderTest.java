@@ -234,10 +234,8 @@ class HoldRecorderTest {
 
     @Test
     void aMalformedValueIsRejected() {
-        assertThatThrownBy(
-                        () ->
-                                TopicConfig.checkAll(
-                                        Map.of(HOLDERS, ORIGIN + ",hold.ms=1,released=0:")))
+        assertThatThrownBy(() ->
+                        TopicConfig.checkAll(Map.of(HOLDERS, ORIGIN + ",hold.ms=1,released=0:")))
                 .isInstanceOf(RejectedException.class);
         assertThatThrownBy(() -> TopicConfig.checkAll(Map.of(HOLDERS, "workers")))
                 .hasMessageContaining("set it to none");

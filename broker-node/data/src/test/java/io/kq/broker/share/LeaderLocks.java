@@ -140,19 +140,16 @@ final class LeaderLocks {
     private Map<Long, String> lose(Predicate<Lock> ends) {
         Map<Long, String> lost = new HashMap<>();
         Fairness fairness = rules.fairness();
-        held.forEach(
-                (offset, lock) -> {
-                    if (ends.test(lock)) {
-                        boolean alone =
-                                fairness != null
-                                        && !fairness.spread()
-                                        && deliveredTogether.getOrDefault(lock.member(), 0) == 1;
-                        change(
-                                offset,
-                                one -> one.lost(rules.deliveryLimit(), fairness != null, alone));
-                        lost.put(offset, lock.member());
-                    }
-                });
+        held.forEach((offset, lock) -> {
+            if (ends.test(lock)) {
+                boolean alone =
+                        fairness != null
+                                && !fairness.spread()
+                                && deliveredTogether.getOrDefault(lock.member(), 0) == 1;
+                change(offset, one -> one.lost(rules.deliveryLimit(), fairness != null, alone));
+                lost.put(offset, lock.member());
+            }
+        });
         held.keySet().removeAll(lost.keySet());
         return lost;
     }

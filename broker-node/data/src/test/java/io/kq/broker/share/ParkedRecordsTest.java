@@ -105,11 +105,10 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
         ByteBuffer batch = builder.build(CompressionCodec.NONE);
         largestWrite = Math.max(largestWrite, batch.remaining());
         RecordReader.readAll(batch, 4 << 20)
-                .forEach(
-                        one ->
-                                compacted.compute(
-                                        new String(requireNonNull(one.key()), UTF_8),
-                                        (key, old) -> one.value()));
+                .forEach(one ->
+                        compacted.compute(
+                                new String(requireNonNull(one.key()), UTF_8),
+                                (key, old) -> one.value()));
         return completedFuture(null);
     }
 
@@ -230,18 +229,15 @@ class ParkedRecordsTest implements StatePartition.Log, Previews {
         for (var got = fetch(fetchSize); !got.isEmpty(); got = fetch(fetchSize)) {
             List<Acknowledgement> outcomes =
                     got.stream()
-                            .flatMapToLong(
-                                    one ->
-                                            LongStream.rangeClosed(
-                                                    one.firstOffset(), one.lastOffset()))
-                            .mapToObj(
-                                    at ->
-                                            new Acknowledgement(
-                                                    at,
-                                                    at,
-                                                    fails.test(at)
-                                                            ? AcknowledgeType.RELEASE
-                                                            : AcknowledgeType.ACCEPT))
+                            .flatMapToLong(one ->
+                                    LongStream.rangeClosed(one.firstOffset(), one.lastOffset()))
+                            .mapToObj(at ->
+                                    new Acknowledgement(
+                                            at,
+                                            at,
+                                            fails.test(at)
+                                                    ? AcknowledgeType.RELEASE
+                                                    : AcknowledgeType.ACCEPT))
                             .toList();
             partition.acknowledge("a", outcomes).join();
             count += outcomes.size();

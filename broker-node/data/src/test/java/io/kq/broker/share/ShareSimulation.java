@@ -138,13 +138,11 @@ final class ShareSimulation {
         assertThat(isDrained()).as("the group finishes all records").isTrue();
         log.records().keySet().forEach(history::checkFinished);
         history.checkTotals(current().orElseThrow().partition().status().totals());
-        leaders.forEach(
-                leader ->
-                        leader.partition().end(new RejectedException(ErrorCode.NOT_READY, "over")));
+        leaders.forEach(leader ->
+                leader.partition().end(new RejectedException(ErrorCode.NOT_READY, "over")));
         assertThat(records.usage().used()).isZero();
-        leaders.forEach(
-                leader ->
-                        assertThat(leader.workloads().values()).noneMatch(Workload::holdsRecords));
+        leaders.forEach(leader ->
+                assertThat(leader.workloads().values()).noneMatch(Workload::holdsRecords));
     }
 
     private void tick() {
@@ -155,9 +153,8 @@ final class ShareSimulation {
 
     private Optional<Leader> current() {
         return leaders.stream()
-                .filter(
-                        leader ->
-                                leader.epoch() == leaderEpoch && leader.partition().ended() == null)
+                .filter(leader ->
+                        leader.epoch() == leaderEpoch && leader.partition().ended() == null)
                 .findFirst();
     }
 
@@ -289,9 +286,8 @@ final class ShareSimulation {
     /** A future would swallow the task's assertion errors. */
     private <T> void when(CompletableFuture<T> future, Consumer<T> success, Runnable failure) {
         var _ =
-                future.whenComplete(
-                        (value, error) ->
-                                loop.submit(error == null ? () -> success.accept(value) : failure));
+                future.whenComplete((value, error) ->
+                        loop.submit(error == null ? () -> success.accept(value) : failure));
     }
 
     private void elect() {
@@ -396,14 +392,20 @@ final class ShareSimulation {
 
     private ShareSnapshot withBug(ShareSnapshot snapshot) {
         List<Range> ranges = new ArrayList<>(snapshot.ranges());
-switch (bug) {
-case NEW_LEADER_SKIPS_AVAILABLE_RECORDS -> ranges.removeIf(range -> range.deliveryCount() == 0);
-case NEW_LEADER_FORGETS_LOCKS -> ranges.replaceAll(one -> isHeld(one) ? unlocked(one) : one);
-case NEW_LEADER_FORGETS_BACKOFFS -> ranges.replaceAll(one -> one.deliveryCount() > 0 && !isHeld(one) ? dueNow(one) : one);
-case NEW_LEADER_FORGETS_DELIVERY_TIMES -> ranges.replaceAll(one -> one.deliveryCount() == 0 ? dueNow(one) : one);
-case NEW_LEADER_TAKES_LOSSES_AS_FAILURES -> ranges.replaceAll(one -> one.with(Losses.NONE));
-case null, default -> {}
-}
+        switch (bug) {
+            case NEW_LEADER_SKIPS_AVAILABLE_RECORDS ->
+                    ranges.removeIf(range -> range.deliveryCount() == 0);
+            case NEW_LEADER_FORGETS_LOCKS ->
+                    ranges.replaceAll(one -> isHeld(one) ? unlocked(one) : one);
+            case NEW_LEADER_FORGETS_BACKOFFS ->
+                    ranges.replaceAll(
+                            one -> one.deliveryCount() > 0 && !isHeld(one) ? dueNow(one) : one);
+            case NEW_LEADER_FORGETS_DELIVERY_TIMES ->
+                    ranges.replaceAll(one -> one.deliveryCount() == 0 ? dueNow(one) : one);
+            case NEW_LEADER_TAKES_LOSSES_AS_FAILURES ->
+                    ranges.replaceAll(one -> one.with(Losses.NONE));
+            case null, default -> {}
+        }
         return new ShareSnapshot(
                 snapshot.endOffset(),
                 snapshot.leaderEpoch(),
@@ -526,10 +528,9 @@ case null, default -> {}
                 random.nextInt(20),
                 () -> {
                     if (fault != 0) {
-                        ranges.forEach(
-                                one ->
-                                        LongStream.range(one.start(), Math.min(end, one.end()))
-                                                .forEach(history::deadLettered));
+                        ranges.forEach(one ->
+                                LongStream.range(one.start(), Math.min(end, one.end()))
+                                        .forEach(history::deadLettered));
                     }
                     if (fault == 1
                             || (fault == 0 && bug != PlantedBug.FAILED_DEAD_LETTER_IS_DROPPED)) {

@@ -21,33 +21,27 @@ class ShareSimulationTest {
                         ? LongStream.of(only)
                         : LongStream.range(
                                 0, Integer.getInteger("kq.share.seeds", Seeds.countCostly(300)));
-        seeds.forEach(
-                seed -> {
-                    try {
-                        new ShareSimulation(seed, PlantedBug.NONE).run();
-                    } catch (AssertionError | RuntimeException e) {
-                        throw new AssertionError("-Dkq.seed=" + seed + ": " + e.getMessage(), e);
-                    }
-                });
+        seeds.forEach(seed -> {
+            try {
+                new ShareSimulation(seed, PlantedBug.NONE).run();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("-Dkq.seed=" + seed + ": " + e.getMessage(), e);
+            }
+        });
     }
 
     @TestFactory
     Stream<DynamicTest> everyPlantedBugIsDetected() {
         return Stream.of(PlantedBug.values())
                 .filter(bug -> bug != PlantedBug.NONE)
-                .map(
-                        bug ->
-                                DynamicTest.dynamicTest(
-                                        bug.name(),
-                                        () ->
-                                                assertThat(
-                                                                LongStream.range(0, SEEDS_FOR_A_BUG)
-                                                                        .anyMatch(
-                                                                                seed ->
-                                                                                        fails(
-                                                                                                seed,
-                                                                                                bug)))
-                                                        .isTrue()));
+                .map(bug ->
+                        DynamicTest.dynamicTest(
+                                bug.name(),
+                                () ->
+                                        assertThat(
+                                                        LongStream.range(0, SEEDS_FOR_A_BUG)
+                                                                .anyMatch(seed -> fails(seed, bug)))
+                                                .isTrue()));
     }
 
     private static boolean fails(long seed, PlantedBug bug) {

@@ -90,11 +90,10 @@ final class SimulatedStateStore {
                     StatePartition target = fault == 1 ? formerLeader : leader;
                     var _ =
                             target.apply(withBug(target, commands))
-                                    .thenAccept(
-                                            results ->
-                                                    after(
-                                                            fault == 2 ? 200 : random.nextInt(4),
-                                                            () -> response.complete(results)));
+                                    .thenAccept(results ->
+                                            after(
+                                                    fault == 2 ? 200 : random.nextInt(4),
+                                                    () -> response.complete(results)));
                 });
         return response;
     }

@@ -66,11 +66,8 @@ final class BrokerQueues {
         Executor disk = broker.threads.refusing("share loads", 2, 100);
         this.states = new LedStates(topic -> true, budget(Store.SHARE_STATES), disk, clock);
         this.lane =
-                new StateLane(
-                        commands ->
-                                atLeader(
-                                        Topic.SHARE_STATES,
-                                        leader -> leader.queues.apply(commands)));
+                new StateLane(commands ->
+                        atLeader(Topic.SHARE_STATES, leader -> leader.queues.apply(commands)));
         ShareEnvironment environment =
                 new ShareEnvironment(
                         this::store,
@@ -166,11 +163,8 @@ final class BrokerQueues {
                         1 << 20);
         return broker.reads
                 .poll(pass, Duration.ofMillis(300))
-                .thenCompose(
-                        taken ->
-                                taken.isEmpty()
-                                        ? completedFuture(List.of())
-                                        : deliver(taken.get(0), log));
+                .thenCompose(taken ->
+                        taken.isEmpty() ? completedFuture(List.of()) : deliver(taken.get(0), log));
     }
 
     private CompletableFuture<List<Delivery>> deliver(SharePass.Taken taken, LeaderLog log) {

@@ -33,10 +33,8 @@ final class Cleaner {
         if (broker.isAlive()) {
             List<CompactedPartition> partitions = new ArrayList<>(broker.registry.compacted());
             if (cluster.bug == PlantedBug.FOLLOWERS_NOT_COMPACTED) {
-                partitions.removeIf(
-                        partition ->
-                                topic(partition).in(broker.membership.image()).leader()
-                                        != broker.id);
+                partitions.removeIf(partition ->
+                        topic(partition).in(broker.membership.image()).leader() != broker.id);
             }
             if (!partitions.isEmpty() && !broker.threads.isPaused()) {
                 compact(cluster.anyOf(partitions));

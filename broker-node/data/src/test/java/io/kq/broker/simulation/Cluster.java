@@ -124,25 +124,22 @@ final class Cluster implements SimulatedQuorum.Listener {
     <T> void await(
             CompletableFuture<T> call, Consumer<T> onResult, Consumer<RejectedException> onError) {
         var _ =
-                call.whenComplete(
-                        (result, thrown) -> {
-                            Throwable cause =
-                                    thrown instanceof CompletionException
-                                            ? thrown.getCause()
-                                            : thrown;
-                            try {
-                                if (cause == null) {
-                                    onResult.accept(result);
-                                } else if (cause instanceof RejectedException error
-                                        && error.code() != ErrorCode.INTERNAL) {
-                                    onError.accept(error);
-                                } else {
-                                    fail("a call", cause);
-                                }
-                            } catch (AssertionError | RuntimeException e) {
-                                fail("a callback", e);
-                            }
-                        });
+                call.whenComplete((result, thrown) -> {
+                    Throwable cause =
+                            thrown instanceof CompletionException ? thrown.getCause() : thrown;
+                    try {
+                        if (cause == null) {
+                            onResult.accept(result);
+                        } else if (cause instanceof RejectedException error
+                                && error.code() != ErrorCode.INTERNAL) {
+                            onError.accept(error);
+                        } else {
+                            fail("a call", cause);
+                        }
+                    } catch (AssertionError | RuntimeException e) {
+                        fail("a callback", e);
+                    }
+                });
     }
 
     /** Faults cause rejections and I/O errors, but no other exception. */

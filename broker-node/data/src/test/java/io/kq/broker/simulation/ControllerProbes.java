@@ -43,12 +43,9 @@ record ControllerProbes(Cluster cluster) implements ReplicaProbe {
                 call(
                         image,
                         registry -> {
-                            deletions.forEach(
-                                    one ->
-                                            registry.adoptLogStart(
-                                                    one.replica(),
-                                                    one.leaderEpoch(),
-                                                    one.startOffset()));
+                            deletions.forEach(one ->
+                                    registry.adoptLogStart(
+                                            one.replica(), one.leaderEpoch(), one.startOffset()));
                             return completedFuture(true);
                         });
     }

@@ -87,12 +87,11 @@ final class Faults {
             case POWER_CUT_IN_AN_OPERATION ->
                     arm(unpowered, unpowered.volume::cutPowerAfter, millis);
             case CRASH_OF_ALL ->
-                    cluster.machines.forEach(
-                            each ->
-                                    restart(
-                                            each,
-                                            one -> one.crash(cluster.fsync || one.id == fragile.id),
-                                            millis));
+                    cluster.machines.forEach(each ->
+                            restart(
+                                    each,
+                                    one -> one.crash(cluster.fsync || one.id == fragile.id),
+                                    millis));
             case LOST_DISK -> restart(fragile, Machine::loseDisk, millis);
             case FULL_DISK -> arm(machine, machine.volume::failWriteAfter, millis);
             case PAUSE -> broker.ifPresent(one -> one.threads.pause(millis));

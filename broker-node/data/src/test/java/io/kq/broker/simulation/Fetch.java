@@ -66,13 +66,12 @@ final class Fetch {
         boolean remote = replica.reads().isRemote(target.offset());
         CompletableFuture<Result> response =
                 cluster.chance(50) ? asGrpc(broker, replica) : asKafka(broker, replica, remote);
-        return response.thenApply(
-                result -> {
-                    if (!result.records().isEmpty()) {
-                        noteMilestones(result, remote);
-                    }
-                    return result;
-                });
+        return response.thenApply(result -> {
+            if (!result.records().isEmpty()) {
+                noteMilestones(result, remote);
+            }
+            return result;
+        });
     }
 
     private void noteMilestones(Result result, boolean remote) {
@@ -93,15 +92,14 @@ final class Fetch {
     private CompletableFuture<Result> asGrpc(Broker broker, ReadReplica replica) {
         return broker.reads
                 .poll(List.of(new LocalRead(target, replica)), target.bytesMax(), WAIT)
-                .thenApply(
-                        reads -> {
-                            PartitionRead read = reads.get(0);
-                            if (read.failure() != null) {
-                                throw read.failure();
-                            }
-                            return new Result(
-                                    read.plain(), read.nextOffset(), requireNonNull(read.marks()));
-                        });
+                .thenApply(reads -> {
+                    PartitionRead read = reads.get(0);
+                    if (read.failure() != null) {
+                        throw read.failure();
+                    }
+                    return new Result(
+                            read.plain(), read.nextOffset(), requireNonNull(read.marks()));
+                });
     }
 
     /** The broker sends stored batches, and a list of the aborted transactions among them. */

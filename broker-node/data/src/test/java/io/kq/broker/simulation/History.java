@@ -78,12 +78,11 @@ final class History {
     void checkGaps() {
         for (Read read : reads) {
             log.subMap(read.from(), read.to())
-                    .forEach(
-                            (offset, write) -> {
-                                if (!read.offsets().contains(offset)) {
-                                    checkSkipped(read, offset, write);
-                                }
-                            });
+                    .forEach((offset, write) -> {
+                        if (!read.offsets().contains(offset)) {
+                            checkSkipped(read, offset, write);
+                        }
+                    });
         }
         reads.clear();
     }
@@ -110,23 +109,21 @@ final class History {
 
     private boolean isSuperseded(long offset, Write write, long millis) {
         return log.tailMap(offset, false).values().stream()
-                .anyMatch(
-                        later ->
-                                later.key() == write.key()
-                                        && later.isCommitted()
-                                        && later.sentMillis() <= millis);
+                .anyMatch(later ->
+                        later.key() == write.key()
+                                && later.isCommitted()
+                                && later.sentMillis() <= millis);
     }
 
     /** A table that is built from all records of a replica must have no key that was deleted. */
     void checkDeletions(List<Long> scanned) {
         Map<Byte, Long> latest = latestByKey(log.keySet());
         latestByKey(scanned)
-                .forEach(
-                        (key, offset) ->
-                                check(
-                                        at(offset).isTombstone() || offset.equals(latest.get(key)),
-                                        "resurrected key",
-                                        offset));
+                .forEach((key, offset) ->
+                        check(
+                                at(offset).isTombstone() || offset.equals(latest.get(key)),
+                                "resurrected key",
+                                offset));
     }
 
     /** The offsets of the tombstones that no later record has superseded. */

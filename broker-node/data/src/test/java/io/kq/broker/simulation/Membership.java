@@ -96,12 +96,11 @@ final class Membership implements MetadataSource {
     /** Completes with false if no image meets the condition in time. */
     CompletableFuture<Boolean> whenApplied(Predicate<MetadataImage> condition) {
         CompletableFuture<Boolean> met = new CompletableFuture<>();
-        subscribe(
-                delta -> {
-                    if (condition.test(delta.after())) {
-                        met.complete(true);
-                    }
-                });
+        subscribe(delta -> {
+            if (condition.test(delta.after())) {
+                met.complete(true);
+            }
+        });
         broker.threads.after(5_000, () -> met.complete(false));
         return met;
     }

@@ -26,10 +26,9 @@ final class Operator {
                 "the topics exist, fsync=" + cluster.fsync,
                 () ->
                         brokers()
-                                .allMatch(
-                                        broker ->
-                                                broker.membership.image().topics().size()
-                                                        == cluster.workload.topics().size()));
+                                .allMatch(broker ->
+                                        broker.membership.image().topics().size()
+                                                == cluster.workload.topics().size()));
     }
 
     void awaitReplicas() {

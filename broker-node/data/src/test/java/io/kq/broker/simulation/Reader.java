@@ -84,16 +84,15 @@ final class Reader {
         boolean follower = ledger.topic.in(broker.membership.image()).leader() != broker.id;
         return broker.reads
                 .poll(List.of(local), target.bytesMax(), Duration.ofMillis(200))
-                .thenApply(
-                        reads -> {
-                            if (!reads.get(0).plain().isEmpty() && (remote || follower)) {
-                                cluster.reached(
-                                        remote
-                                                ? Milestone.READ_FROM_THE_TIER
-                                                : Milestone.READ_FROM_A_FOLLOWER);
-                            }
-                            return reads.get(0);
-                        });
+                .thenApply(reads -> {
+                    if (!reads.get(0).plain().isEmpty() && (remote || follower)) {
+                        cluster.reached(
+                                remote
+                                        ? Milestone.READ_FROM_THE_TIER
+                                        : Milestone.READ_FROM_A_FOLLOWER);
+                    }
+                    return reads.get(0);
+                });
     }
 
     private void check(PartitionRead read) {

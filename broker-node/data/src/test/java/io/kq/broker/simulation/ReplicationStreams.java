@@ -78,15 +78,14 @@ final class ReplicationStreams implements LeaderLinks {
                 ack.leader(),
                 new Subscription(follower, ack.generation()),
                 (connection, id) ->
-                        connection.toLeader(
-                                session ->
-                                        session.acknowledged(
-                                                id,
-                                                ack.leaderEpoch(),
-                                                ack.endOffset(),
-                                                ack.logStartOffset(),
-                                                ack.failed(),
-                                                hasConsumers)));
+                        connection.toLeader(session ->
+                                session.acknowledged(
+                                        id,
+                                        ack.leaderEpoch(),
+                                        ack.endOffset(),
+                                        ack.logStartOffset(),
+                                        ack.failed(),
+                                        hasConsumers)));
     }
 
     private void find(int leader, Subscription wanted, BiConsumer<Connection, Long> action) {

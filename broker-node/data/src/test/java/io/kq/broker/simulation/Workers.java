@@ -109,12 +109,11 @@ final class Workers {
                 "repeated job",
                 () -> job.offset() + " was delivered after the next job of its key");
         ledger.idsByOffset()
-                .forEach(
-                        (offset, id) -> {
-                            if (offset < job.offset() && key(id) == key(Ledger.id(job))) {
-                                overtakenMillis.putIfAbsent(offset, cluster.time.millis());
-                            }
-                        });
+                .forEach((offset, id) -> {
+                    if (offset < job.offset() && key(id) == key(Ledger.id(job))) {
+                        overtakenMillis.putIfAbsent(offset, cluster.time.millis());
+                    }
+                });
     }
 
     /** Every state that agrees with what the members know of the job's first deliveries. */
@@ -200,22 +199,21 @@ final class Workers {
     void checkFinished(List<BatchRecord> deadLetters) {
         Set<Long> copied = deadLetters.stream().map(Ledger::id).collect(Collectors.toSet());
         ledger.idsByOffset()
-                .forEach(
-                        (offset, id) -> {
-                            Outcome outcome = confirmed.get(offset);
-                            boolean dead = copied.contains(id);
-                            Violation.check(
-                                    outcome == null
-                                            ? dead || accepted.contains(offset)
-                                            : dead == (outcome.type() == AcknowledgeType.REJECT),
-                                    dead ? "repeated job" : "lost job",
-                                    () ->
-                                            offset
-                                                    + " has "
-                                                    + (dead ? "a" : "no")
-                                                    + " dead letter after "
-                                                    + outcome);
-                        });
+                .forEach((offset, id) -> {
+                    Outcome outcome = confirmed.get(offset);
+                    boolean dead = copied.contains(id);
+                    Violation.check(
+                            outcome == null
+                                    ? dead || accepted.contains(offset)
+                                    : dead == (outcome.type() == AcknowledgeType.REJECT),
+                            dead ? "repeated job" : "lost job",
+                            () ->
+                                    offset
+                                            + " has "
+                                            + (dead ? "a" : "no")
+                                            + " dead letter after "
+                                            + outcome);
+                });
         deadLetters.forEach(this::checkCause);
         if (!copied.isEmpty()) {
             cluster.reached(Milestone.DEAD_LETTER);

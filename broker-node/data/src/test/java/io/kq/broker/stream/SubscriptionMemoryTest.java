@@ -51,12 +51,10 @@ class SubscriptionMemoryTest {
 
     @Test
     void aSubscriptionThatFailsToOpenHoldsNothing() {
-        assertThatThrownBy(
-                        () ->
-                                memory.open(
-                                        () -> {
-                                            throw new IllegalStateException();
-                                        }))
+        assertThatThrownBy(() ->
+                        memory.open(() -> {
+                            throw new IllegalStateException();
+                        }))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(heap.usedBytes()).isZero();
     }

@@ -197,11 +197,10 @@ class BackupWriterTest {
         log.epochs.add(0);
         TierPointer second = run(1);
         log.epochs.add(0);
-        store.faults(
-                (request, key) ->
-                        request == ObjectStore.Request.PUT && key.endsWith(".manifest")
-                                ? Fault.LOSE_RESPONSE
-                                : Fault.NONE);
+        store.faults((request, key) ->
+                request == ObjectStore.Request.PUT && key.endsWith(".manifest")
+                        ? Fault.LOSE_RESPONSE
+                        : Fault.NONE);
         run(1);
         store.faults(MemoryObjectStore.Faults.NONE);
         TierPointer third = run(1);

@@ -82,13 +82,12 @@ class StoreOwnershipTest {
 
     @Test
     void theLoserOfARaceWithdrawsItsClaim() throws IOException {
-        store.faults(
-                (request, key) -> {
-                    if (request == ObjectStore.Request.PUT) {
-                        store.overwrite("owners/a/claim", new byte[1]);
-                    }
-                    return MemoryObjectStore.Fault.NONE;
-                });
+        store.faults((request, key) -> {
+            if (request == ObjectStore.Request.PUT) {
+                store.overwrite("owners/a/claim", new byte[1]);
+            }
+            return MemoryObjectStore.Fault.NONE;
+        });
 
         assertThatThrownBy(() -> node("b", store).check(NOW))
                 .hasMessageContaining("belongs to another cluster");

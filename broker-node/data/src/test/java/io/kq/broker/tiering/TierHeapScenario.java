@@ -132,23 +132,21 @@ class TierHeapScenario {
 
         long before = retainedBytes();
         AtomicLong peak = new AtomicLong();
-        onRequest(
-                () -> {
-                    if (left.decrementAndGet() == 3) {
-                        peak.accumulateAndGet(retainedBytes() - before, Math::max);
-                    }
-                });
+        onRequest(() -> {
+            if (left.decrementAndGet() == 3) {
+                peak.accumulateAndGet(retainedBytes() - before, Math::max);
+            }
+        });
         work.run();
         System.out.println(name + ": " + (peak.get() >> 10) + " KiB");
         return peak.get();
     }
 
     private void onRequest(Runnable action) {
-        store.faults(
-                (request, key) -> {
-                    action.run();
-                    return MemoryObjectStore.Fault.NONE;
-                });
+        store.faults((request, key) -> {
+            action.run();
+            return MemoryObjectStore.Fault.NONE;
+        });
     }
 
     private static long retainedBytes() {

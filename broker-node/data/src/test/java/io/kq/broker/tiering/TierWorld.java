@@ -222,12 +222,10 @@ final class TierWorld {
                     new RejectedException(ErrorCode.NOT_READY, "timed out").indefinite());
         }
         if (fate > 0) {
-            inFlight.add(
-                    () ->
-                            decide(commit)
-                                    .ifPresentOrElse(
-                                            reply::completeExceptionally,
-                                            () -> reply.complete(null)));
+            inFlight.add(() ->
+                    decide(commit)
+                            .ifPresentOrElse(
+                                    reply::completeExceptionally, () -> reply.complete(null)));
         }
         return reply;
     }

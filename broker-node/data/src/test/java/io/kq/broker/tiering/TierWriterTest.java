@@ -130,11 +130,10 @@ class TierWriterTest {
         retention = new RetentionPolicy(-1, (long) retainedCount * SimulatedLog.BATCH_BYTES);
         upload(300);
         List<String> requests = new ArrayList<>();
-        store.faults(
-                (request, key) -> {
-                    requests.add(key);
-                    return Fault.NONE;
-                });
+        store.faults((request, key) -> {
+            requests.add(key);
+            return Fault.NONE;
+        });
 
         upload(300);
 

@@ -1,8 +1,8 @@
 package io.kq.embedded.spring;
 
 import io.kq.embedded.EmbeddedKq;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -60,10 +60,9 @@ final class ContextlessExtension implements BeforeAllCallback, ParameterResolver
     private static boolean hasApplicationContext(ExtensionContext context) {
         return classContexts(context)
                 .map(ExtensionContext::getRequiredTestClass)
-                .flatMap(
-                        type ->
-                                AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class)
-                                        .stream())
+                .flatMap(type ->
+                        AnnotationSupport.findRepeatableAnnotations(type, ExtendWith.class)
+                                .stream())
                 .flatMap(extensions -> Arrays.stream(extensions.value()))
                 .anyMatch(SpringExtension.class::isAssignableFrom);
     }
@@ -97,21 +96,19 @@ final class ContextlessExtension implements BeforeAllCallback, ParameterResolver
             StandardEnvironment environment = new StandardEnvironment();
             started = AnnotatedCluster.start(annotation, environment);
             ClusterProperties.of(started.cluster(), annotation, environment)
-                    .forEach(
-                            (key, value) ->
-                                    replaced.put(key, System.setProperty(key, value.toString())));
+                    .forEach((key, value) ->
+                            replaced.put(key, System.setProperty(key, value.toString())));
         }
 
         @Override
         public void close() {
-            replaced.forEach(
-                    (key, value) -> {
-                        if (value == null) {
-                            System.clearProperty(key);
-                        } else {
-                            System.setProperty(key, value);
-                        }
-                    });
+            replaced.forEach((key, value) -> {
+                if (value == null) {
+                    System.clearProperty(key);
+                } else {
+                    System.setProperty(key, value);
+                }
+            });
             started.cluster().close();
         }
     }

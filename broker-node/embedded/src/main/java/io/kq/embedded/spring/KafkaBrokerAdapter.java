@@ -97,12 +97,11 @@ final class KafkaBrokerAdapter implements EmbeddedKafkaBroker {
     @Override
     public void addTopics(NewTopic... newTopics) {
         addTopicsWithResults(newTopics)
-                .forEach(
-                        (name, failure) -> {
-                            if (failure != null) {
-                                throw new KafkaException("cannot create topic " + name, failure);
-                            }
-                        });
+                .forEach((name, failure) -> {
+                    if (failure != null) {
+                        throw new KafkaException("cannot create topic " + name, failure);
+                    }
+                });
     }
 
     @Override

@@ -88,12 +88,11 @@ final class Supervisor implements Worker.Loop {
             String role,
             Collection<MirrorLink> wanted,
             BiFunction<MirrorLink, Cancellation, Worker.Loop> loop) {
-        workers.forEach(
-                (link, worker) -> {
-                    if (!wanted.contains(link)) {
-                        worker.cancel();
-                    }
-                });
+        workers.forEach((link, worker) -> {
+            if (!wanted.contains(link)) {
+                worker.cancel();
+            }
+        });
         workers.keySet().retainAll(wanted);
         for (MirrorLink link : wanted) {
             if (!workers.containsKey(link)) {

@@ -81,10 +81,9 @@ class FaultyLinkScenario {
             metadata.brokers().forEach(broker -> broker.setPort(link.port()));
         } else if (response instanceof FetchResponseData fetched) {
             fetched.responses().stream()
-                    .filter(
-                            topic ->
-                                    READ_MILLIS.getOrDefault(topic.topicId(), 0)
-                                            > ((FetchRequest) request).maxWait())
+                    .filter(topic ->
+                            READ_MILLIS.getOrDefault(topic.topicId(), 0)
+                                    > ((FetchRequest) request).maxWait())
                     .forEach(topic -> topic.partitions().get(0).setRecords(MemoryRecords.EMPTY));
         }
         return Optional.of(response);
@@ -175,10 +174,8 @@ class FaultyLinkScenario {
         operator.awaitFinding("'count' is paused");
 
         assertThat(operator.run(new MirrorCommand.Failover(List.of(), Operator.TIMEOUT)).warnings())
-                .anyMatch(
-                        line ->
-                                line.matches(
-                                        "The state of group 'count' .* count-sums-changelog\\."))
+                .anyMatch(line ->
+                        line.matches("The state of group 'count' .* count-sums-changelog\\."))
                 .anyMatch(line -> line.endsWith("state changes: billing."));
         source.write("count-input", "late");
         operator.awaitFinding("'count' has 1 partition(s) with later records");
@@ -250,11 +247,10 @@ class FaultyLinkScenario {
                     "the sync reports it",
                     Duration.ofMinutes(1),
                     () -> operator.describe().problems().toString().contains("its controller"));
-            assertThatThrownBy(
-                            () ->
-                                    operator.run(
-                                            new MirrorCommand.Promote(
-                                                    List.of(), false, Duration.ofSeconds(1))))
+            assertThatThrownBy(() ->
+                            operator.run(
+                                    new MirrorCommand.Promote(
+                                            List.of(), false, Duration.ofSeconds(1))))
                     .hasMessageContaining("does not reach its controller");
             operator.run(new MirrorCommand.Delete(true));
         }

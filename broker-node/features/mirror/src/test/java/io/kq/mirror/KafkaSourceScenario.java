@@ -51,10 +51,8 @@ class KafkaSourceScenario {
     @TestFactory
     Stream<DynamicTest> everyVersionIsMigrated() {
         return Stream.of(System.getProperty("kq.kafka.versions").split(" ", -1))
-                .map(
-                        version ->
-                                DynamicTest.dynamicTest(
-                                        "Kafka " + version, () -> migrate(version)));
+                .map(version ->
+                        DynamicTest.dynamicTest("Kafka " + version, () -> migrate(version)));
     }
 
     private void migrate(String version) throws Exception {
@@ -84,12 +82,11 @@ class KafkaSourceScenario {
                     recreate(source, target, operator);
                     migration.follow();
                     migration.promote();
-                    assertThatThrownBy(
-                                    () ->
-                                            app.write(
-                                                    Map.of("enable.idempotence", false),
-                                                    "orders",
-                                                    "fenced"))
+                    assertThatThrownBy(() ->
+                                    app.write(
+                                            Map.of("enable.idempotence", false),
+                                            "orders",
+                                            "fenced"))
                             .hasCauseInstanceOf(TopicAuthorizationException.class);
                     assertThat(app.values("orders")).contains("f5");
                     if (version.startsWith("4.")) {
@@ -214,19 +211,14 @@ class KafkaSourceScenario {
         source.admin()
                 .createAcls(
                         Stream.of(AclOperation.DESCRIBE, AclOperation.DESCRIBE_CONFIGS)
-                                .flatMap(
-                                        operation ->
-                                                Stream.of(
-                                                        acl(
-                                                                ResourceType.CLUSTER,
-                                                                "kafka-cluster",
-                                                                operation,
-                                                                ALLOW),
-                                                        acl(
-                                                                ResourceType.GROUP,
-                                                                "*",
-                                                                operation,
-                                                                ALLOW)))
+                                .flatMap(operation ->
+                                        Stream.of(
+                                                acl(
+                                                        ResourceType.CLUSTER,
+                                                        "kafka-cluster",
+                                                        operation,
+                                                        ALLOW),
+                                                acl(ResourceType.GROUP, "*", operation, ALLOW)))
                                 .toList())
                 .all()
                 .get();

@@ -353,10 +353,8 @@ class MirrorIT {
         operator.run(new MirrorCommand.Delete(false, true));
 
         source.writeFile(directory, "dr");
-        assertThatThrownBy(
-                        () ->
-                                operator.run(
-                                        new MirrorCommand.Create(only("dr"), true, false, false)))
+        assertThatThrownBy(() ->
+                        operator.run(new MirrorCommand.Create(only("dr"), true, false, false)))
                 .hasMessageContaining("would become read-only here");
         assertThatThrownBy(operator::describe).hasMessageContaining("does not exist");
 

@@ -86,12 +86,9 @@ record Operator(KqAdmin admin, String mirror, List<String> accepted) {
                     () ->
                             found.addAll(
                                     describe().partitions().stream()
-                                            .filter(
-                                                    one ->
-                                                            one.partition()
-                                                                    .equals(
-                                                                            new TopicPartition(
-                                                                                    topic, 0)))
+                                            .filter(one ->
+                                                    one.partition()
+                                                            .equals(new TopicPartition(topic, 0)))
                                             .filter(condition)
                                             .toList()));
         } catch (AssertionError e) {

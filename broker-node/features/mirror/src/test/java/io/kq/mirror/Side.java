@@ -163,19 +163,17 @@ final class Side implements AutoCloseable {
     /** Everything that a consumer can tell, at both isolation levels. */
     List<String> contents(String topic) {
         return Stream.of("read_committed", "read_uncommitted")
-                .flatMap(
-                        isolation ->
-                                read(topic, isolation).stream()
-                                        .map(
-                                                one ->
-                                                        List.of(
-                                                                        isolation,
-                                                                        one.offset(),
-                                                                        one.timestamp(),
-                                                                        one.key(),
-                                                                        one.value().hashCode(),
-                                                                        one.headers())
-                                                                .toString()))
+                .flatMap(isolation ->
+                        read(topic, isolation).stream()
+                                .map(one ->
+                                        List.of(
+                                                        isolation,
+                                                        one.offset(),
+                                                        one.timestamp(),
+                                                        one.key(),
+                                                        one.value().hashCode(),
+                                                        one.headers())
+                                                .toString()))
                 .toList();
     }
 

@@ -161,12 +161,11 @@ public final class ClusterHistory {
                         span.stepOf(sinceMillis));
         int count = (int) Math.max(0, newest - first + 1);
         Map<LineName, float[]> chosen = new HashMap<>();
-        lines.forEach(
-                (name, kept) -> {
-                    if (which.test(name)) {
-                        chosen.put(name, kept.line().values(span, first, count));
-                    }
-                });
+        lines.forEach((name, kept) -> {
+            if (which.test(name)) {
+                chosen.put(name, kept.line().values(span, first, count));
+            }
+        });
         return new Excerpt(span.stepMillis(), first * span.stepMillis(), sinceMillis, chosen);
     }
 }

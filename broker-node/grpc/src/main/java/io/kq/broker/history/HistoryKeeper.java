@@ -87,10 +87,8 @@ public final class HistoryKeeper implements AutoCloseable {
         up.forEach(node -> asked.put(node, survey.ask(node, totalsOnly)));
         CompletableFuture<?> _ =
                 CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-                        .whenComplete(
-                                (done, failure) ->
-                                        loop.submit(
-                                                () -> add(up, asked, groups.get(), totalsOnly)));
+                        .whenComplete((done, failure) ->
+                                loop.submit(() -> add(up, asked, groups.get(), totalsOnly)));
     }
 
     private void add(
@@ -100,12 +98,11 @@ public final class HistoryKeeper implements AutoCloseable {
             boolean totalsOnly) {
         long begun = clock.nanoTime();
         Map<Integer, NodeTraffic> answers = new HashMap<>();
-        asked.forEach(
-                (node, answer) -> {
-                    if (!answer.isCompletedExceptionally()) {
-                        answers.put(node, answer.join());
-                    }
-                });
+        asked.forEach((node, answer) -> {
+            if (!answer.isCompletedExceptionally()) {
+                answers.put(node, answer.join());
+            }
+        });
         MetadataImage image = metadata.image();
         List<GroupImage> groups =
                 coordinated.shards().stream()

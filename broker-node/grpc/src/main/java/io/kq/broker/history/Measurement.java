@@ -108,20 +108,17 @@ final class Measurement {
         List<Value> rates = new ArrayList<>();
         List<Value> sizes = new ArrayList<>();
         topics.next(reading.nanos(), partitions)
-                .forEach(
-                        (id, now) -> {
-                            String topic = reading.topicNames().get(id);
-                            if (topic != null) {
-                                rates.add(
-                                        new Value(
-                                                LineName.ofTopic(Measure.RECORDS_IN, topic),
-                                                now.recordsPerSecond()));
-                                sizes.add(
-                                        new Value(
-                                                LineName.ofTopic(Measure.SIZE, topic),
-                                                now.sizeBytes()));
-                            }
-                        });
+                .forEach((id, now) -> {
+                    String topic = reading.topicNames().get(id);
+                    if (topic != null) {
+                        rates.add(
+                                new Value(
+                                        LineName.ofTopic(Measure.RECORDS_IN, topic),
+                                        now.recordsPerSecond()));
+                        sizes.add(
+                                new Value(LineName.ofTopic(Measure.SIZE, topic), now.sizeBytes()));
+                    }
+                });
         rates.stream()
                 .sorted(Comparator.comparingDouble(Measurement::busy).reversed())
                 .limit(TOPIC_LINES_MAX)
@@ -151,20 +148,17 @@ final class Measurement {
             GroupImage group, Map<TopicIdPartition, Extent> partitions, Reading reading) {
         List<Value> values = new ArrayList<>();
         group.offsets()
-                .forEach(
-                        (partition, committed) -> {
-                            String topic = reading.topicNames().get(partition.topicId());
-                            Extent extent = partitions.get(partition);
-                            if (topic != null && extent != null && committed.isPosition()) {
-                                values.add(
-                                        new Value(
-                                                LineName.ofGroup(
-                                                        group.group().id(),
-                                                        topic,
-                                                        partition.partition()),
-                                                extent.lagOf(committed.offset())));
-                            }
-                        });
+                .forEach((partition, committed) -> {
+                    String topic = reading.topicNames().get(partition.topicId());
+                    Extent extent = partitions.get(partition);
+                    if (topic != null && extent != null && committed.isPosition()) {
+                        values.add(
+                                new Value(
+                                        LineName.ofGroup(
+                                                group.group().id(), topic, partition.partition()),
+                                        extent.lagOf(committed.offset())));
+                    }
+                });
         return values;
     }
 }

@@ -34,12 +34,11 @@ final class TopicRates {
     /** By topic id. */
     Map<UUID, Now> next(long nowNanos, Map<TopicIdPartition, Extent> partitions) {
         Map<UUID, Sum> sums = new HashMap<>();
-        partitions.forEach(
-                (partition, extent) ->
-                        sums.merge(
-                                partition.topicId(),
-                                new Sum(0, 0, 0).plus(extent),
-                                (sum, one) -> sum.plus(extent)));
+        partitions.forEach((partition, extent) ->
+                sums.merge(
+                        partition.topicId(),
+                        new Sum(0, 0, 0).plus(extent),
+                        (sum, one) -> sum.plus(extent)));
         Map<UUID, Now> rates = new HashMap<>();
         sums.forEach((id, sum) -> rates.put(id, new Now(rate(nowNanos, id, sum), sum.sizeBytes())));
         last = sums;

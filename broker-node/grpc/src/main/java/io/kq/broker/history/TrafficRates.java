@@ -33,14 +33,13 @@ final class TrafficRates {
     Map<Measure, Float> next(long nowNanos, Set<Integer> up, Map<Integer, NodeTraffic> answers) {
         boolean known = !last.isEmpty() && answers.keySet().containsAll(up);
         Map<Measure, Float> rates = new HashMap<>();
-        COUNTERS.forEach(
-                (measure, counter) -> {
-                    double sum = 0;
-                    for (Map.Entry<Integer, NodeTraffic> node : answers.entrySet()) {
-                        sum += rate(nowNanos, counter, node.getKey(), node.getValue());
-                    }
-                    rates.put(measure, known ? (float) sum : Float.NaN);
-                });
+        COUNTERS.forEach((measure, counter) -> {
+            double sum = 0;
+            for (Map.Entry<Integer, NodeTraffic> node : answers.entrySet()) {
+                sum += rate(nowNanos, counter, node.getKey(), node.getValue());
+            }
+            rates.put(measure, known ? (float) sum : Float.NaN);
+        });
         last.keySet().retainAll(up);
         answers.forEach((node, traffic) -> last.put(node, new Answer(nowNanos, traffic)));
         return rates;

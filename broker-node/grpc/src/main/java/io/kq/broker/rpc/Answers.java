@@ -25,21 +25,20 @@ public final class Answers {
         CompletableFuture<T> result = work.get();
         CallWork.KEY.get().started(result);
         var _ =
-                result.whenComplete(
-                        (value, failure) -> {
-                            if (failure != null) {
-                                observer.onError(failure);
-                                return;
-                            }
-                            R built;
-                            try {
-                                built = answer.apply(value);
-                            } catch (RuntimeException bugOrRefusal) {
-                                observer.onError(bugOrRefusal);
-                                return;
-                            }
-                            one(observer, built);
-                        });
+                result.whenComplete((value, failure) -> {
+                    if (failure != null) {
+                        observer.onError(failure);
+                        return;
+                    }
+                    R built;
+                    try {
+                        built = answer.apply(value);
+                    } catch (RuntimeException bugOrRefusal) {
+                        observer.onError(bugOrRefusal);
+                        return;
+                    }
+                    one(observer, built);
+                });
     }
 
     /** Answers a unary call from a scan thread. The scan sees the call's context. */

@@ -118,10 +118,8 @@ public final class ControllerCalls {
                     try {
                         return channels.toNode(controllerId)
                                 .map(channel -> remote.apply(channel, timeout))
-                                .orElseGet(
-                                        () ->
-                                                CompletableFuture.failedFuture(
-                                                        router.notController()));
+                                .orElseGet(() ->
+                                        CompletableFuture.failedFuture(router.notController()));
                     } finally {
                         caller.detach(previous);
                     }

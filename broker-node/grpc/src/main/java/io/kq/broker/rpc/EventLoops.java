@@ -139,13 +139,12 @@ public final class EventLoops implements AutoCloseable {
     public NettyServerBuilder nodeServer(InetSocketAddress address, Duration silenceMax) {
         NettyServerBuilder server =
                 TunedTransport.unacknowledgedMax(bounded(address, nodeWork), nodeWork, silenceMax);
-        return tls.map(
-                        t ->
-                                TunedTransport.guarded(
-                                        server,
-                                        ConnectionGate.ADMIT_ALL,
-                                        t.nodes(),
-                                        Optional.of(t::forNodes)))
+        return tls.map(t ->
+                        TunedTransport.guarded(
+                                server,
+                                ConnectionGate.ADMIT_ALL,
+                                t.nodes(),
+                                Optional.of(t::forNodes)))
                 .orElse(server);
     }
 

@@ -52,12 +52,11 @@ public final class PackedProduce {
                 bytes.remaining() > MessageLimits.ORDINARY_BATCH_BYTES_MAX
                         ? streamed(channel, batch, timeout)
                         : unary(channel, batch, timeout);
-        return sent.thenAccept(
-                result -> {
-                    if (result.hasError()) {
-                        throw RejectionCodec.fromProto(result.getError());
-                    }
-                });
+        return sent.thenAccept(result -> {
+            if (result.hasError()) {
+                throw RejectionCodec.fromProto(result.getError());
+            }
+        });
     }
 
     private static CompletableFuture<ProduceResult> unary(
@@ -73,12 +72,11 @@ public final class PackedProduce {
         FirstResult first = new FirstResult(new CompletableFuture<>());
         CallOptions options =
                 CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        Context.ROOT.run(
-                () ->
-                        ClientCalls.asyncServerStreamingCall(
-                                channel.newCall(LogServiceGrpc.getProduceMethod(), options),
-                                ProduceRequest.newBuilder().addBatches(batch).build(),
-                                first));
+        Context.ROOT.run(() ->
+                ClientCalls.asyncServerStreamingCall(
+                        channel.newCall(LogServiceGrpc.getProduceMethod(), options),
+                        ProduceRequest.newBuilder().addBatches(batch).build(),
+                        first));
         return first.result();
     }
 

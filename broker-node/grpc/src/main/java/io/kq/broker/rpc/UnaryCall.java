@@ -33,13 +33,12 @@ public final class UnaryCall {
     public static <Q, A> CompletableFuture<A> ask(
             Channel channel, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
         return raw(channel, method, request, timeout)
-                .handle(
-                        (answer, failure) -> {
-                            if (failure != null) {
-                                throw RejectionCodec.fromThrowable(failure);
-                            }
-                            return answer;
-                        });
+                .handle((answer, failure) -> {
+                    if (failure != null) {
+                        throw RejectionCodec.fromThrowable(failure);
+                    }
+                    return answer;
+                });
     }
 
     /** The same for a node by its id. */
@@ -65,16 +64,14 @@ public final class UnaryCall {
     public static <Q, A> CompletableFuture<A> raw(
             Channel channel, MethodDescriptor<Q, A> method, Q request, Duration timeout) {
         CompletableFuture<A> answer = new CompletableFuture<>();
-        Context.ROOT.run(
-                () ->
-                        ClientCalls.asyncUnaryCall(
-                                channel.newCall(
-                                        method,
-                                        CallOptions.DEFAULT.withDeadlineAfter(
-                                                Math.max(1, timeout.toNanos()),
-                                                TimeUnit.NANOSECONDS)),
-                                request,
-                                new OneAnswer<>(answer)));
+        Context.ROOT.run(() ->
+                ClientCalls.asyncUnaryCall(
+                        channel.newCall(
+                                method,
+                                CallOptions.DEFAULT.withDeadlineAfter(
+                                        Math.max(1, timeout.toNanos()), TimeUnit.NANOSECONDS)),
+                        request,
+                        new OneAnswer<>(answer)));
         return answer;
     }
 

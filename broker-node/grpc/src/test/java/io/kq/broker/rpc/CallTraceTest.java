@@ -82,13 +82,12 @@ class CallTraceTest {
         timers.runDue();
         assertThat(said)
                 .hasSize(2)
-                .allSatisfy(
-                        each -> {
-                            assertThat(each.get(CallHeaders.TRACE_PARENT)).isEqualTo(PARENT);
-                            assertThat(each.get(CallHeaders.TRACE_STATE)).isEqualTo("vendor=1");
-                            assertThat(each.get(CallHeaders.REQUEST_ID)).isEqualTo("r-1");
-                            assertThat(each.get(CallHeaders.FORWARDED)).isEqualTo("7");
-                        });
+                .allSatisfy(each -> {
+                    assertThat(each.get(CallHeaders.TRACE_PARENT)).isEqualTo(PARENT);
+                    assertThat(each.get(CallHeaders.TRACE_STATE)).isEqualTo("vendor=1");
+                    assertThat(each.get(CallHeaders.REQUEST_ID)).isEqualTo("r-1");
+                    assertThat(each.get(CallHeaders.FORWARDED)).isEqualTo("7");
+                });
     }
 
     @Test

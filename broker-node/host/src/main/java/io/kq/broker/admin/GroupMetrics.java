@@ -206,15 +206,10 @@ final class GroupMetrics {
                 lag = others.lag(leader, partition, offset);
                 lag.ifPresent(records -> its.get().addElsewhere(records));
             }
-            lag.ifPresent(
-                    records ->
-                            top.add(
-                                    new GroupPartition(
-                                            id,
-                                            topic.name(),
-                                            partition.partition(),
-                                            committed,
-                                            records)));
+            lag.ifPresent(records ->
+                    top.add(
+                            new GroupPartition(
+                                    id, topic.name(), partition.partition(), committed, records)));
         }
         return byTopic.values();
     }

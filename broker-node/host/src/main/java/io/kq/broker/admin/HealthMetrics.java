@@ -36,12 +36,11 @@ final class HealthMetrics {
     /** Evaluates the model once. Called before each scrape. */
     void refresh() {
         List<Finding> findings = health.get().findings();
-        affected.forEach(
-                (kind, count) ->
-                        count.set(
-                                findings.stream()
-                                        .filter(finding -> finding.kind() == kind)
-                                        .mapToInt(Finding::count)
-                                        .sum()));
+        affected.forEach((kind, count) ->
+                count.set(
+                        findings.stream()
+                                .filter(finding -> finding.kind() == kind)
+                                .mapToInt(Finding::count)
+                                .sum()));
     }
 }

@@ -43,22 +43,20 @@ final class KafkaBrokerMetrics {
             MeterSources sources,
             TopicMetrics topics,
             PartitionMetrics partitions) {
-        GAUGES.forEach(
-                (name, own) -> {
-                    Gauge gauge = registry.get(own).gauge();
-                    scraped.gauge(
-                            name,
-                            String.valueOf(gauge.getId().getDescription()),
-                            () -> (long) gauge.value());
-                });
-        COUNTERS.forEach(
-                (name, own) -> {
-                    Counter counter = registry.get(own).counter();
-                    scraped.counter(
-                            name,
-                            String.valueOf(counter.getId().getDescription()),
-                            () -> (long) counter.count());
-                });
+        GAUGES.forEach((name, own) -> {
+            Gauge gauge = registry.get(own).gauge();
+            scraped.gauge(
+                    name,
+                    String.valueOf(gauge.getId().getDescription()),
+                    () -> (long) gauge.value());
+        });
+        COUNTERS.forEach((name, own) -> {
+            Counter counter = registry.get(own).counter();
+            scraped.counter(
+                    name,
+                    String.valueOf(counter.getId().getDescription()),
+                    () -> (long) counter.count());
+        });
         // Alerts sum it over the nodes, each of which knows all offline partitions.
         Gauge offline = registry.get("kq.replication.offline.partitions").gauge();
         scraped.gauge(

@@ -154,12 +154,8 @@ final class LogMetrics {
     private List<TopicRow> topics(Census census) {
         Map<String, Long> bytes = new TreeMap<>();
         census.hosted()
-                .forEach(
-                        one ->
-                                bytes.merge(
-                                        one.topic().name(),
-                                        partitions.sizeBytes(one.id()),
-                                        Long::sum));
+                .forEach(one ->
+                        bytes.merge(one.topic().name(), partitions.sizeBytes(one.id()), Long::sum));
         return bytes.entrySet().stream()
                 .filter(topic -> topic.getValue() > 0)
                 .map(topic -> new TopicRow(topic.getKey(), topic.getValue()))

@@ -121,12 +121,11 @@ final class PartitionMetrics {
         HostedPartitions hosted = sources.partitions();
         rows =
                 omitted.shown("partitions", top).stream()
-                        .map(
-                                one ->
-                                        new Row(
-                                                one,
-                                                hosted.logStartOffset(one.id()),
-                                                hosted.highWatermark(one.id()).orElse(-1)))
+                        .map(one ->
+                                new Row(
+                                        one,
+                                        hosted.logStartOffset(one.id()),
+                                        hosted.highWatermark(one.id()).orElse(-1)))
                         .toList();
     }
 }

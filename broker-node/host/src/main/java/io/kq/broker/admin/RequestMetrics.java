@@ -47,12 +47,9 @@ final class RequestMetrics {
 
     private List<Row> rows() {
         List<Row> rows = new ArrayList<>();
-        ports.forEach(
-                (port, calls) ->
-                        calls.called()
-                                .forEach(
-                                        (method, counts) ->
-                                                rows.add(new Row(port, method, counts))));
+        ports.forEach((port, calls) ->
+                calls.called()
+                        .forEach((method, counts) -> rows.add(new Row(port, method, counts))));
         return rows;
     }
 
@@ -81,11 +78,8 @@ final class RequestMetrics {
         for (Row row : rows()) {
             row.counts()
                     .failures()
-                    .forEach(
-                            (reason, count) ->
-                                    failures.put(
-                                            row.labels().merge(Labels.of("reason", reason)),
-                                            count));
+                    .forEach((reason, count) ->
+                            failures.put(row.labels().merge(Labels.of("reason", reason)), count));
         }
         return failures;
     }
@@ -95,11 +89,10 @@ final class RequestMetrics {
         openStreams.register(
                 rows().stream()
                         .filter(row -> row.counts().isStream())
-                        .map(
-                                row ->
-                                        MultiGauge.Row.of(
-                                                Tags.of("port", row.port(), "method", row.method()),
-                                                row.counts().open()))
+                        .map(row ->
+                                MultiGauge.Row.of(
+                                        Tags.of("port", row.port(), "method", row.method()),
+                                        row.counts().open()))
                         .toList(),
                 true);
     }

@@ -48,13 +48,12 @@ final class ScrapedMeters {
                     CounterSnapshot.Builder snapshot =
                             CounterSnapshot.builder().name(name).help(what);
                     rows.get()
-                            .forEach(
-                                    (labels, count) ->
-                                            snapshot.dataPoint(
-                                                    CounterDataPointSnapshot.builder()
-                                                            .labels(labels)
-                                                            .value(count)
-                                                            .build()));
+                            .forEach((labels, count) ->
+                                    snapshot.dataPoint(
+                                            CounterDataPointSnapshot.builder()
+                                                    .labels(labels)
+                                                    .value(count)
+                                                    .build()));
                     return snapshot.build();
                 };
         registry.register(collector);

@@ -36,11 +36,10 @@ final class StoreMetrics {
         List<MultiGauge.Row<?>> usedRows = new ArrayList<>();
         List<MultiGauge.Row<?>> limitRows = new ArrayList<>();
         stores.read()
-                .forEach(
-                        (Store store, Usage usage) -> {
-                            usedRows.add(MultiGauge.Row.of(tags(store), usage.used()));
-                            limitRows.add(MultiGauge.Row.of(tags(store), usage.limit()));
-                        });
+                .forEach((Store store, Usage usage) -> {
+                    usedRows.add(MultiGauge.Row.of(tags(store), usage.used()));
+                    limitRows.add(MultiGauge.Row.of(tags(store), usage.limit()));
+                });
         used.register(usedRows, true);
         limit.register(limitRows, true);
     }

@@ -62,13 +62,12 @@ final class TopicMetrics {
         traffic.forgetTopicsBut(sources.metadata().image().topics().keySet());
         TopRows<Row> top = new TopRows<>(rowsMax, BUSIEST_FIRST);
         traffic.topics()
-                .forEach(
-                        (topic, counts) ->
-                                top.add(
-                                        new Row(
-                                                topic,
-                                                counts,
-                                                counts.producedBytes() + counts.fetchedBytes())));
+                .forEach((topic, counts) ->
+                        top.add(
+                                new Row(
+                                        topic,
+                                        counts,
+                                        counts.producedBytes() + counts.fetchedBytes())));
         rows = omitted.shown("topic_traffic", top);
     }
 }

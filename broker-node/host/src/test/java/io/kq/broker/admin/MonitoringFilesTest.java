@@ -61,12 +61,10 @@ class MonitoringFilesTest {
             assertThat(named).as(name).isNotEmpty();
             assertThat(named)
                     .as(name)
-                    .allMatch(
-                            metric ->
-                                    known.contains(metric)
-                                            || known.contains(
-                                                    metric.replaceFirst(
-                                                            "_(bucket|sum|count)$", "")));
+                    .allMatch(metric ->
+                            known.contains(metric)
+                                    || known.contains(
+                                            metric.replaceFirst("_(bucket|sum|count)$", "")));
         }
     }
 

@@ -139,19 +139,14 @@ final class SampleNode implements HostedPartitions, Coordination {
                         ShareMetrics.of(SampleNode::shares),
                         new WorkMetrics(new WorkMonitor(clock)),
                         new MirrorMetrics(() -> List.of(new MirrorMetrics.Sample("old", 0, 0, 0))),
-                        new HoldMetrics(
-                                () ->
-                                        List.of(
-                                                new HoldStatus(
-                                                        new TopicIdPartition(topic, 0),
-                                                        new TopicPartition("t", 0),
-                                                        new Hold(
-                                                                Hold.Kind.SHARE_GROUP,
-                                                                "g",
-                                                                3,
-                                                                false),
-                                                        false,
-                                                        700))),
+                        new HoldMetrics(() ->
+                                List.of(
+                                        new HoldStatus(
+                                                new TopicIdPartition(topic, 0),
+                                                new TopicPartition("t", 0),
+                                                new Hold(Hold.Kind.SHARE_GROUP, "g", 3, false),
+                                                false,
+                                                700))),
                         new IntegrityMetrics(
                                 () -> 0, () -> new ScrubReport(Duration.ZERO, false, 0, 0, 0)),
                         RemoteMetrics.of(SampleTiers.one(clock)),

@@ -96,13 +96,12 @@ public final class Logging {
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         Appender<ILoggingEvent> lines =
                 config.directory()
-                        .map(
-                                directory ->
-                                        file(
-                                                context,
-                                                config.files(),
-                                                directory.resolve("kq"),
-                                                encoder(context, config)))
+                        .map(directory ->
+                                file(
+                                        context,
+                                        config.files(),
+                                        directory.resolve("kq"),
+                                        encoder(context, config)))
                         .orElseGet(() -> standardError(context, config));
         lines.addFilter(new ClosingVoter());
         root.addAppender(lines);
@@ -110,16 +109,15 @@ public final class Logging {
         Logger audit = context.getLogger(AUDIT);
         audit.setLevel(Level.INFO);
         config.directory()
-                .ifPresent(
-                        directory -> {
-                            audit.setAdditive(false);
-                            audit.addAppender(
-                                    file(
-                                            context,
-                                            config.files(),
-                                            directory.resolve("audit"),
-                                            text(context, "%msg%n")));
-                        });
+                .ifPresent(directory -> {
+                    audit.setAdditive(false);
+                    audit.addAppender(
+                            file(
+                                    context,
+                                    config.files(),
+                                    directory.resolve("audit"),
+                                    text(context, "%msg%n")));
+                });
         setLevel(context, config.level());
     }
 

@@ -246,11 +246,8 @@ class ContainerSettingsTest {
         "true, KAFKA_NODE_ID_COMMAND=hostname"
     })
     void retentionAndAccessNeverDependOnAGuess(boolean isBitnami, String variables) {
-        assertThatThrownBy(
-                        () ->
-                                settings(
-                                        (isBitnami ? BITNAMI : APACHE)
-                                                + variables.replace(' ', '\n')))
+        assertThatThrownBy(() ->
+                        settings((isBitnami ? BITNAMI : APACHE) + variables.replace(' ', '\n')))
                 .hasMessageContainingAll(variables.replaceAll("=\\S*", "").split(" ", -1));
     }
 

@@ -108,12 +108,9 @@ class RandomRequestsIT {
                     .stream()
                     .map(api -> ApiKeys.forId(api.apiKey()))
                     .sorted(Comparator.comparing(api -> api == ApiKeys.DELETE_TOPICS))
-                    .flatMap(
-                            api ->
-                                    cluster.everyVersion(
-                                            user,
-                                            api,
-                                            (each, version) -> check(each, api, version)));
+                    .flatMap(api ->
+                            cluster.everyVersion(
+                                    user, api, (each, version) -> check(each, api, version)));
         }
     }
 

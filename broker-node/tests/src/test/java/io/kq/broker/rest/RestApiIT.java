@@ -108,9 +108,8 @@ class RestApiIT {
                         42202,
                         "/associations/resources/-/t",
                         404)
-                .forEach(
-                        (path, code) ->
-                                assertThat(rest.get(path).error()).as(path).isEqualTo(code));
+                .forEach((path, code) ->
+                        assertThat(rest.get(path).error()).as(path).isEqualTo(code));
     }
 
     @Test
@@ -234,13 +233,10 @@ class RestApiIT {
                         400,
                         "{\"schema\":\"{}\",\"schemaType\":\"XML\"}",
                         42201)
-                .forEach(
-                        (body, code) ->
-                                assertThat(
-                                                rest.send("POST", "/subjects/bad/versions", body)
-                                                        .error())
-                                        .as(body)
-                                        .isEqualTo(code));
+                .forEach((body, code) ->
+                        assertThat(rest.send("POST", "/subjects/bad/versions", body).error())
+                                .as(body)
+                                .isEqualTo(code));
         assertThat(
                         rest.post(
                                         "/subjects/bad/versions",
@@ -267,12 +263,11 @@ class RestApiIT {
         List<Integer> ids =
                 IntStream.range(0, 20)
                         .parallel()
-                        .mapToObj(
-                                i ->
-                                        rest.register(
-                                                "many-" + i % 10,
-                                                "JSON",
-                                                "{'title':'many " + i % 10 + "'}"))
+                        .mapToObj(i ->
+                                rest.register(
+                                        "many-" + i % 10,
+                                        "JSON",
+                                        "{'title':'many " + i % 10 + "'}"))
                         .toList();
         assertThat(ids.subList(0, 10)).doesNotHaveDuplicates().isEqualTo(ids.subList(10, 20));
     }

@@ -172,10 +172,9 @@ class RestSecurityIT {
             assertThat(client.get("/subjects").error()).isEqualTo(40101);
         }
         assertThat(audit)
-                .anyMatch(
-                        line ->
-                                line.contains("'event':'unauthenticated'")
-                                        && line.contains("rest/GET /subjects"));
+                .anyMatch(line ->
+                        line.contains("'event':'unauthenticated'")
+                                && line.contains("rest/GET /subjects"));
     }
 
     @Test
@@ -183,12 +182,11 @@ class RestSecurityIT {
         int id = withPassword("alice:a:secret").register("team-a", "JSON", "{'title':'a'}");
         assertThat(as("alice").get("/schemas/ids/" + id).ok()).contains("title");
         assertThat(audit)
-                .anyMatch(
-                        line ->
-                                line.contains("'principal':'User:alice'")
-                                        && line.contains("subject:team-a")
-                                        && line.contains("id=" + id)
-                                        && line.contains("'result':'OK'"));
+                .anyMatch(line ->
+                        line.contains("'principal':'User:alice'")
+                                && line.contains("subject:team-a")
+                                && line.contains("id=" + id)
+                                && line.contains("'result':'OK'"));
     }
 
     @Test
@@ -213,10 +211,8 @@ class RestSecurityIT {
                 .allSatisfy(response -> assertThat(response.error()).isEqualTo(40301));
         assertThat(alice.put("/mode/team-c", "{'mode':'READONLY'}").status()).isEqualTo(200);
         assertThat(audit)
-                .anyMatch(
-                        line ->
-                                line.contains("'event':'denied'")
-                                        && line.contains("subject:secret"));
+                .anyMatch(line ->
+                        line.contains("'event':'denied'") && line.contains("subject:secret"));
     }
 
     @Test

@@ -71,14 +71,8 @@ record Contents(List<Part> parts, long epochMillis) {
                         + " "
                         + System.getProperty("os.arch"));
         lines.addAll(List.of("", WARNING, ""));
-        there().forEach(
-                        part ->
-                                lines.add(
-                                        String.format(
-                                                Locale.ROOT,
-                                                "%-24s %s",
-                                                part.name(),
-                                                part.source())));
+        there().forEach(part ->
+                lines.add(String.format(Locale.ROOT, "%-24s %s", part.name(), part.source())));
         lines.add("");
         lines.addAll(gaps());
         return String.join("\n", lines) + "\n";
@@ -97,12 +91,11 @@ record Contents(List<Part> parts, long epochMillis) {
     private static Map<String, String> byProblem(Stream<Part> some) {
         Map<String, String> names = new LinkedHashMap<>();
         some.filter(part -> !part.piece().problem().isEmpty())
-                .forEach(
-                        part ->
-                                names.merge(
-                                        part.piece().problem(),
-                                        part.name(),
-                                        (one, other) -> one + ", " + other));
+                .forEach(part ->
+                        names.merge(
+                                part.piece().problem(),
+                                part.name(),
+                                (one, other) -> one + ", " + other));
         return names;
     }
 }

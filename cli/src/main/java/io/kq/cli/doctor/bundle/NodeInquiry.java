@@ -30,10 +30,8 @@ record NodeInquiry(Session session, Inquiry inquiry) {
                 directory + "kq.log",
                 LogEnd.SOURCE + "its logging.directory",
                 settings.thenApplyAsync(all -> log(node, all), inquiry.threads())
-                        .exceptionally(
-                                silent ->
-                                        Piece.missing(
-                                                where("the node does not report its location"))));
+                        .exceptionally(silent ->
+                                Piece.missing(where("the node does not report its location"))));
     }
 
     /** As {@code kq server show-config} prints them. */

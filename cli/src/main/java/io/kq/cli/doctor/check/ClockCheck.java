@@ -42,15 +42,14 @@ final class ClockCheck {
             findings.add(
                     finding("The clock of this machine is " + words(off) + " those of all nodes."));
         } else {
-            wrong.forEach(
-                    (id, by) ->
-                            findings.add(
-                                    finding(
-                                            "The clock of node "
-                                                    + id
-                                                    + " is "
-                                                    + words(by)
-                                                    + " that of this machine.")));
+            wrong.forEach((id, by) ->
+                    findings.add(
+                            finding(
+                                    "The clock of node "
+                                            + id
+                                            + " is "
+                                            + words(by)
+                                            + " that of this machine.")));
         }
         return Learned.of(findings);
     }

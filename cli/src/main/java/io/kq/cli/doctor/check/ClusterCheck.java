@@ -58,24 +58,18 @@ final class ClusterCheck {
         }
         int asked = facts.cluster().value().map(ClusterDescription::answeredBy).orElse(-1);
         return facts.addresses().stream()
-                .filter(
-                        address ->
-                                address.answer()
-                                        .value()
-                                        .filter(
-                                                node ->
-                                                        node.nodeId() != asked
-                                                                && node.metadataLeader() >= 0)
-                                        .isPresent())
+                .filter(address ->
+                        address.answer()
+                                .value()
+                                .filter(node ->
+                                        node.nodeId() != asked && node.metadataLeader() >= 0)
+                                .isPresent())
                 .findFirst()
-                .map(
-                        address ->
-                                Finding.warning(
-                                        "Node "
-                                                + asked
-                                                + " has no active controller, but other nodes do.",
-                                        "It is cut off from them. This report is its view and may"
-                                                + " be stale.",
-                                        "kq doctor -b " + address.address()));
+                .map(address ->
+                        Finding.warning(
+                                "Node " + asked + " has no active controller, but other nodes do.",
+                                "It is cut off from them. This report is its view and may"
+                                        + " be stale.",
+                                "kq doctor -b " + address.address()));
     }
 }

@@ -43,10 +43,8 @@ final class DiskCheck {
         List<Place> scarce =
                 places(nodes).stream()
                         .filter(p -> p.directory().state().name().equals("WRITABLE"))
-                        .filter(
-                                p ->
-                                        p.directory().freeBytes() >= 0
-                                                && p.directory().totalBytes() > 0)
+                        .filter(p ->
+                                p.directory().freeBytes() >= 0 && p.directory().totalBytes() > 0)
                         .filter(p -> p.freeShare() * 100 < FREE_PERCENT_MIN)
                         .sorted(Comparator.comparingDouble(Place::freeShare))
                         .toList();
@@ -55,14 +53,13 @@ final class DiskCheck {
         }
         List<String> each =
                 scarce.stream()
-                        .map(
-                                p ->
-                                        p.text()
-                                                + " ("
-                                                + Quantity.bytes(p.directory().freeBytes())
-                                                + " of "
-                                                + Quantity.bytes(p.directory().totalBytes())
-                                                + " free)")
+                        .map(p ->
+                                p.text()
+                                        + " ("
+                                        + Quantity.bytes(p.directory().freeBytes())
+                                        + " of "
+                                        + Quantity.bytes(p.directory().totalBytes())
+                                        + " free)")
                         .toList();
         return List.of(
                 Finding.warning(

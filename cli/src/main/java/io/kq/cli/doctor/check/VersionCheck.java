@@ -20,11 +20,10 @@ final class VersionCheck {
         Map<String, List<Integer>> byVersion = new TreeMap<>();
         facts.nodes().stream()
                 .filter(BrokerDescription::up)
-                .forEach(
-                        node ->
-                                byVersion
-                                        .computeIfAbsent(node.version(), v -> new ArrayList<>())
-                                        .add(node.id()));
+                .forEach(node ->
+                        byVersion
+                                .computeIfAbsent(node.version(), v -> new ArrayList<>())
+                                .add(node.id()));
         if (byVersion.size() < 2) {
             return Learned.of(List.of());
         }

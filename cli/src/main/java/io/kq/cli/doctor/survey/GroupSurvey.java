@@ -96,18 +96,17 @@ final class GroupSurvey {
         var ends = admin.listRecordEndOffsets(Set.copyOf(ids));
         var young = LeaderOffsets.ask(admin, ids, Position.timestamp(youngMillis));
         return CompletableFuture.allOf(starts, ends, young)
-                .thenApply(
-                        done -> {
-                            Map<TopicPartition, GroupFacts.Log> logs = new HashMap<>();
-                            for (TopicPartition id : ids) {
-                                logs.put(
-                                        id,
-                                        new GroupFacts.Log(
-                                                starts.join().getOrDefault(id, 0L),
-                                                ends.join().getOrDefault(id, 0L),
-                                                young.join().getOrDefault(id, -1L)));
-                            }
-                            return logs;
-                        });
+                .thenApply(done -> {
+                    Map<TopicPartition, GroupFacts.Log> logs = new HashMap<>();
+                    for (TopicPartition id : ids) {
+                        logs.put(
+                                id,
+                                new GroupFacts.Log(
+                                        starts.join().getOrDefault(id, 0L),
+                                        ends.join().getOrDefault(id, 0L),
+                                        young.join().getOrDefault(id, -1L)));
+                    }
+                    return logs;
+                });
     }
 }

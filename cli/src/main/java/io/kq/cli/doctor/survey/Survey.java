@@ -133,12 +133,11 @@ public final class Survey {
         List<CompletableFuture<Void>> done = new ArrayList<>();
         for (CompletableFuture<AddressFacts> probe : probes) {
             done.add(
-                    probe.thenAccept(
-                            facts -> {
-                                if (facts.answer().isKnown()) {
-                                    first.complete(Optional.of(facts.address()));
-                                }
-                            }));
+                    probe.thenAccept(facts -> {
+                        if (facts.answer().isKnown()) {
+                            first.complete(Optional.of(facts.address()));
+                        }
+                    }));
         }
         var _ =
                 CompletableFuture.allOf(done.toArray(CompletableFuture[]::new))
@@ -180,16 +179,13 @@ public final class Survey {
         Map<String, Integer> owners = new HashMap<>();
         cluster.value().stream()
                 .flatMap(description -> description.brokers().stream())
-                .forEach(
-                        node ->
-                                owners.put(
-                                        NodeAddress.parse(node.address()).toString(), node.id()));
+                .forEach(node ->
+                        owners.put(NodeAddress.parse(node.address()).toString(), node.id()));
         return addresses.stream()
-                .map(
-                        address -> {
-                            Integer owner = owners.get(address.address());
-                            return owner == null ? address : address.of(owner);
-                        })
+                .map(address -> {
+                    Integer owner = owners.get(address.address());
+                    return owner == null ? address : address.of(owner);
+                })
                 .toList();
     }
 }

@@ -41,18 +41,17 @@ public record SurveyLimits(int addressesMax, int partitionsMax) {
     private static CompletableFuture<List<TopicDescription>> topics(
             KqAdmin admin, String token, List<TopicDescription> found, int partitionsLeft) {
         return admin.listTopicPage(token)
-                .thenCompose(
-                        page -> {
-                            int left = partitionsLeft;
-                            for (TopicDescription topic : page.topics()) {
-                                if (left > 0) {
-                                    found.add(topic);
-                                    left -= topic.partitions().size();
-                                }
-                            }
-                            return left <= 0 || page.nextPageToken().isEmpty()
-                                    ? CompletableFuture.completedFuture(found)
-                                    : topics(admin, page.nextPageToken(), found, left);
-                        });
+                .thenCompose(page -> {
+                    int left = partitionsLeft;
+                    for (TopicDescription topic : page.topics()) {
+                        if (left > 0) {
+                            found.add(topic);
+                            left -= topic.partitions().size();
+                        }
+                    }
+                    return left <= 0 || page.nextPageToken().isEmpty()
+                            ? CompletableFuture.completedFuture(found)
+                            : topics(admin, page.nextPageToken(), found, left);
+                });
     }
 }

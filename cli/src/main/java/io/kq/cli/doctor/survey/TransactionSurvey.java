@@ -110,22 +110,20 @@ final class TransactionSurvey {
     private CompletableFuture<Map<TopicPartition, TransactionFacts.Blocked>> blockedOf(
             List<TopicPartition> partitions) {
         return LeaderOffsets.ask(admin, partitions, KqConsumer.Position.LATEST)
-                .thenCompose(
-                        ends ->
-                                admin.listStableOffsets(ends.keySet())
-                                        .thenApply(stable -> gaps(stable, ends)));
+                .thenCompose(ends ->
+                        admin.listStableOffsets(ends.keySet())
+                                .thenApply(stable -> gaps(stable, ends)));
     }
 
     private static Map<TopicPartition, TransactionFacts.Blocked> gaps(
             Map<TopicPartition, Long> stable, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, TransactionFacts.Blocked> gaps = new HashMap<>();
-        stable.forEach(
-                (partition, offset) -> {
-                    long end = ends.getOrDefault(partition, offset);
-                    if (offset < end) {
-                        gaps.put(partition, new TransactionFacts.Blocked(offset, end));
-                    }
-                });
+        stable.forEach((partition, offset) -> {
+            long end = ends.getOrDefault(partition, offset);
+            if (offset < end) {
+                gaps.put(partition, new TransactionFacts.Blocked(offset, end));
+            }
+        });
         return gaps;
     }
 
@@ -134,10 +132,9 @@ final class TransactionSurvey {
         List<CompletableFuture<List<ProducerDescription>>> asked =
                 blocked.entrySet().stream()
                         .sorted(
-                                Comparator.comparingLong(
-                                        one ->
-                                                one.getValue().stableOffset()
-                                                        - one.getValue().highWatermark()))
+                                Comparator.comparingLong(one ->
+                                        one.getValue().stableOffset()
+                                                - one.getValue().highWatermark()))
                         .limit(PARTITIONS_MAX)
                         .map(one -> admin.listProducers(one.getKey()))
                         .toList();
@@ -145,10 +142,8 @@ final class TransactionSurvey {
                 answers(asked).stream()
                         .flatMap(List::stream)
                         .filter(one -> one.transactionStartOffset().isPresent())
-                        .filter(
-                                one ->
-                                        nowMillis - one.lastTimestampMillis()
-                                                >= SILENCE_MIN.toMillis())
+                        .filter(one ->
+                                nowMillis - one.lastTimestampMillis() >= SILENCE_MIN.toMillis())
                         .limit(PARTITIONS_MAX)
                         .map(this::ifHanging)
                         .toList();
@@ -160,12 +155,11 @@ final class TransactionSurvey {
             ProducerDescription producer) {
         long startOffset = producer.transactionStartOffset().orElseThrow();
         return TransactionLookup.coordinated(admin, producer)
-                .thenCompose(
-                        known ->
-                                known.isPresent()
-                                        ? CompletableFuture.completedFuture(Optional.empty())
-                                        : TransactionLookup.openAt(
-                                                admin, producer.partition(), startOffset));
+                .thenCompose(known ->
+                        known.isPresent()
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : TransactionLookup.openAt(
+                                        admin, producer.partition(), startOffset));
     }
 
     /** Those that arrive in time. The other checks report leaders that do not respond. */

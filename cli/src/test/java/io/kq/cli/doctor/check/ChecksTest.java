@@ -40,11 +40,10 @@ class ChecksTest {
                 reported("unheard-of"));
 
         assertThat(Checks.all(sample.facts()))
-                .flatMap(
-                        result ->
-                                result.found().stream()
-                                        .map(finding -> result.check() + " " + finding.problem())
-                                        .toList())
+                .flatMap(result ->
+                        result.found().stream()
+                                .map(finding -> result.check() + " " + finding.problem())
+                                .toList())
                 .containsExactlyInAnyOrder(
                         "QUORUM quorum",
                         "SHARDS shards",

@@ -95,10 +95,9 @@ public record GroupDescription(
     /** Returns the member that is assigned the partition, or is still revoking it. */
     public Optional<Member> owner(TopicPartition partition) {
         return members.stream()
-                .filter(
-                        member ->
-                                member.assigned().contains(partition)
-                                        || member.revoking().contains(partition))
+                .filter(member ->
+                        member.assigned().contains(partition)
+                                || member.revoking().contains(partition))
                 .findFirst();
     }
 

@@ -99,16 +99,14 @@ public final class Accumulator implements ClusterListener {
         CompletableFuture<TopicQueues> result = new CompletableFuture<>();
         var unused =
                 view.topic(topic, within)
-                        .whenComplete(
-                                (found, failure) ->
-                                        loop.submit(
-                                                () -> {
-                                                    if (failure == null) {
-                                                        result.complete(takeUp(found));
-                                                    } else {
-                                                        result.completeExceptionally(failure);
-                                                    }
-                                                }));
+                        .whenComplete((found, failure) ->
+                                loop.submit(() -> {
+                                    if (failure == null) {
+                                        result.complete(takeUp(found));
+                                    } else {
+                                        result.completeExceptionally(failure);
+                                    }
+                                }));
         return result;
     }
 

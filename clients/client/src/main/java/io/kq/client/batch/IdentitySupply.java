@@ -141,9 +141,8 @@ final class IdentitySupply {
                 };
         var unused =
                 ids.next()
-                        .whenComplete(
-                                (identity, failure) ->
-                                        loop.submit(() -> answered.accept(identity, failure)));
+                        .whenComplete((identity, failure) ->
+                                loop.submit(() -> answered.accept(identity, failure)));
     }
 
     /** Whoever may not write hears it at once, and not when records have waited for too long. */

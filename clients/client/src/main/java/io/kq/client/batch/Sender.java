@@ -144,15 +144,13 @@ final class Sender implements ClusterListener {
     @Override
     public void onCluster(ClusterSnapshot snapshot) {
         long nowNanos = clock.nanoTime();
-        topics.forEach(
-                (topic, partitions) -> {
-                    for (PartitionSender partition : partitions) {
-                        PartitionLeader leader =
-                                snapshot.leader(
-                                        new TopicPartition(topic, partition.queue().partition()));
-                        partition.leaderIs(leader, nowNanos);
-                    }
-                });
+        topics.forEach((topic, partitions) -> {
+            for (PartitionSender partition : partitions) {
+                PartitionLeader leader =
+                        snapshot.leader(new TopicPartition(topic, partition.queue().partition()));
+                partition.leaderIs(leader, nowNanos);
+            }
+        });
         stir();
     }
 
@@ -291,18 +289,17 @@ final class Sender implements ClusterListener {
     /** Shows each partition with a record that has waited for {@code atLeast}; on the loop. */
     CompletableFuture<Void> stalls(Duration atLeast, StallVisitor visitor) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    long nowNanos = clock.nanoTime();
-                    for (PartitionSender partition : active) {
-                        OptionalLong since = partition.waitingSinceNanos();
-                        Duration lasts = Duration.ofNanos(nowNanos - since.orElse(nowNanos));
-                        if (since.isPresent() && lasts.compareTo(atLeast) >= 0) {
-                            visitor.onStall(partition.id(), partition.obstacle(), lasts);
-                        }
-                    }
-                    done.complete(null);
-                });
+        loop.submit(() -> {
+            long nowNanos = clock.nanoTime();
+            for (PartitionSender partition : active) {
+                OptionalLong since = partition.waitingSinceNanos();
+                Duration lasts = Duration.ofNanos(nowNanos - since.orElse(nowNanos));
+                if (since.isPresent() && lasts.compareTo(atLeast) >= 0) {
+                    visitor.onStall(partition.id(), partition.obstacle(), lasts);
+                }
+            }
+            done.complete(null);
+        });
         return done;
     }
 
@@ -325,15 +322,14 @@ final class Sender implements ClusterListener {
 
     /** See {@link Accumulator#discard}. */
     void discard(RejectedException why) {
-        loop.submit(
-                () -> {
-                    transaction.set(null);
-                    long nowNanos = clock.nanoTime();
-                    topics.values().stream()
-                            .flatMap(List::stream)
-                            .toList()
-                            .forEach(partition -> partition.discard(why, nowNanos));
-                });
+        loop.submit(() -> {
+            transaction.set(null);
+            long nowNanos = clock.nanoTime();
+            topics.values().stream()
+                    .flatMap(List::stream)
+                    .toList()
+                    .forEach(partition -> partition.discard(why, nowNanos));
+        });
     }
 
     // ---- ends
@@ -341,36 +337,34 @@ final class Sender implements ClusterListener {
     /** Sends all that was taken so far; completes when each of it is acknowledged or has failed. */
     CompletableFuture<Void> flush() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    int[] left = {1};
-                    Runnable countDown =
-                            () -> {
-                                if (--left[0] == 0) {
-                                    done.complete(null);
-                                }
-                            };
-                    for (List<PartitionSender> partitions : topics.values()) {
-                        for (PartitionSender partition : partitions) {
-                            int batches = partition.whenEachEnds(countDown);
-                            left[0] += batches;
+        loop.submit(() -> {
+            int[] left = {1};
+            Runnable countDown =
+                    () -> {
+                        if (--left[0] == 0) {
+                            done.complete(null);
                         }
-                    }
-                    countDown.run();
-                    stir();
-                });
+                    };
+            for (List<PartitionSender> partitions : topics.values()) {
+                for (PartitionSender partition : partitions) {
+                    int batches = partition.whenEachEnds(countDown);
+                    left[0] += batches;
+                }
+            }
+            countDown.run();
+            stir();
+        });
         return done;
     }
 
     /** Completes when the nodes have read what they never answer. Nothing may be sent after it. */
     CompletableFuture<Void> drain() {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    long nowNanos = clock.nanoTime();
-                    List.copyOf(nodes.values()).forEach(node -> node.finish(nowNanos));
-                    lookWhetherRead(done);
-                });
+        loop.submit(() -> {
+            long nowNanos = clock.nanoTime();
+            List.copyOf(nodes.values()).forEach(node -> node.finish(nowNanos));
+            lookWhetherRead(done);
+        });
         return done;
     }
 

@@ -140,9 +140,8 @@ public final class RecordPoller {
         others.removeAll(offsets.keySet());
         remove(others);
         Map<TopicPartition, ReadPosition> positions = new HashMap<>();
-        offsets.forEach(
-                (partition, offset) ->
-                        positions.put(partition, ReadPosition.in(ReadPosition.NO_EPOCH, offset)));
+        offsets.forEach((partition, offset) ->
+                positions.put(partition, ReadPosition.in(ReadPosition.NO_EPOCH, offset)));
         add(positions);
     }
 
@@ -157,12 +156,11 @@ public final class RecordPoller {
 
     /** Reads these partitions too, from there. Their topics are in the view. */
     public void add(Map<TopicPartition, ReadPosition> positions) {
-        positions.forEach(
-                (partition, from) -> {
-                    Assigned now = new Assigned(partition, from, generations++);
-                    assigned.put(partition, now);
-                    start(now);
-                });
+        positions.forEach((partition, from) -> {
+            Assigned now = new Assigned(partition, from, generations++);
+            assigned.put(partition, now);
+            start(now);
+        });
     }
 
     private void start(Assigned each) {

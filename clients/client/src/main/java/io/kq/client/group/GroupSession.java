@@ -84,20 +84,19 @@ public final class GroupSession {
 
     /** Joins, or subscribes otherwise. */
     public void subscribe(Subscription wanted) {
-        loop.submit(
-                () -> {
-                    boolean idle = wishes.isEmpty();
-                    wishes.want(wanted);
-                    if (idle) {
-                        connectWhenKnown(clock.nanoTime());
-                    } else if (link != null && link.joined) {
-                        link.join(wishes.ask());
-                    }
-                    if (!started) {
-                        started = true;
-                        look();
-                    }
-                });
+        loop.submit(() -> {
+            boolean idle = wishes.isEmpty();
+            wishes.want(wanted);
+            if (idle) {
+                connectWhenKnown(clock.nanoTime());
+            } else if (link != null && link.joined) {
+                link.join(wishes.ask());
+            }
+            if (!started) {
+                started = true;
+                look();
+            }
+        });
     }
 
     /** The newest assignment. */
@@ -127,13 +126,12 @@ public final class GroupSession {
 
     /** Nothing is read any more of what {@code of} does not name. */
     public void release(MemberAssignment of) {
-        loop.submit(
-                () -> {
-                    Link present = link;
-                    if (present != null && present.joined && of.incarnation() == incarnation) {
-                        present.stream().release(of.version());
-                    }
-                });
+        loop.submit(() -> {
+            Link present = link;
+            if (present != null && present.joined && of.incarnation() == incarnation) {
+                present.stream().release(of.version());
+            }
+        });
     }
 
     /**
@@ -157,18 +155,17 @@ public final class GroupSession {
      */
     public CompletableFuture<Void> leave() {
         CompletableFuture<Void> gone = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    boolean mayBeMember = !memberId.isEmpty() || (link != null && link.joining);
-                    if (closed || fatal != null || !mayBeMember) {
-                        gone.complete(null);
-                        return;
-                    }
-                    left = gone;
-                    if (link != null && link.joined) {
-                        link.leave();
-                    }
-                });
+        loop.submit(() -> {
+            boolean mayBeMember = !memberId.isEmpty() || (link != null && link.joining);
+            if (closed || fatal != null || !mayBeMember) {
+                gone.complete(null);
+                return;
+            }
+            left = gone;
+            if (link != null && link.joined) {
+                link.leave();
+            }
+        });
         return gone;
     }
 

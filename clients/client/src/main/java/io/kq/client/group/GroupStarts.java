@@ -124,12 +124,11 @@ public final class GroupStarts {
     /** Those that nobody could tell of, though it is tried on. */
     public void stalls(StallVisitor visitor) {
         long now = clock.nanoTime();
-        failures.forEach(
-                (partition, why) -> {
-                    Long since = sinceNanos.get(partition);
-                    if (since != null) {
-                        visitor.onStall(partition, why, Duration.ofNanos(now - since));
-                    }
-                });
+        failures.forEach((partition, why) -> {
+            Long since = sinceNanos.get(partition);
+            if (since != null) {
+                visitor.onStall(partition, why, Duration.ofNanos(now - since));
+            }
+        });
     }
 }

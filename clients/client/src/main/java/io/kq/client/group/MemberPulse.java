@@ -75,15 +75,14 @@ public final class MemberPulse {
     /** Completes when the coordinator has said, or does not for long. Any thread. */
     public CompletableFuture<Void> certainty() {
         CompletableFuture<Void> told = new CompletableFuture<>();
-        loop.submit(
-                () -> {
-                    look(clock.nanoTime());
-                    if (doubtful) {
-                        waiting.add(told);
-                    } else {
-                        told.complete(null);
-                    }
-                });
+        loop.submit(() -> {
+            look(clock.nanoTime());
+            if (doubtful) {
+                waiting.add(told);
+            } else {
+                told.complete(null);
+            }
+        });
         return told;
     }
 

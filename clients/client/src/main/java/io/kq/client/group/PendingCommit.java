@@ -92,15 +92,13 @@ final class PendingCommit {
                 overtakers.stream().map(one -> one.done).toArray(CompletableFuture[]::new);
         var unused =
                 CompletableFuture.allOf(later)
-                        .whenComplete(
-                                (safe, failure) -> {
-                                    if (failure == null) {
-                                        done.complete(null);
-                                    } else {
-                                        done.completeExceptionally(
-                                                RejectionCodec.fromThrowable(failure));
-                                    }
-                                });
+                        .whenComplete((safe, failure) -> {
+                            if (failure == null) {
+                                done.complete(null);
+                            } else {
+                                done.completeExceptionally(RejectionCodec.fromThrowable(failure));
+                            }
+                        });
     }
 
     void fail(RejectedException why) {

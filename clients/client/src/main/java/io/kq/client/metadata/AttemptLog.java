@@ -41,17 +41,16 @@ public final class AttemptLog {
      */
     public RejectedException unreachable(Duration elapsed, boolean definite) {
         Map<String, String> facts = new LinkedHashMap<>();
-        byAddress.forEach(
-                (address, attempts) ->
-                        facts.put(
-                                address.toString(),
-                                String.format(
-                                        Locale.ROOT,
-                                        "%s (%d %s, %.1f s)",
-                                        attempts.reason(),
-                                        attempts.count(),
-                                        attempts.count() == 1 ? "try" : "tries",
-                                        elapsed.toMillis() / 1000.0)));
+        byAddress.forEach((address, attempts) ->
+                facts.put(
+                        address.toString(),
+                        String.format(
+                                Locale.ROOT,
+                                "%s (%d %s, %.1f s)",
+                                attempts.reason(),
+                                attempts.count(),
+                                attempts.count() == 1 ? "try" : "tries",
+                                elapsed.toMillis() / 1000.0)));
         return new RejectedException(ErrorCode.UNREACHABLE, "no broker answered.", definite, facts);
     }
 }

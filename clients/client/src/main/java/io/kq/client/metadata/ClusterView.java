@@ -136,13 +136,12 @@ public final class ClusterView {
 
     /** Follows the cluster from now on, though nobody asked about a topic yet. Any thread. */
     public void start() {
-        loop.submit(
-                () -> {
-                    if (!closed && !started) {
-                        started = true;
-                        openNext();
-                    }
-                });
+        loop.submit(() -> {
+            if (!closed && !started) {
+                started = true;
+                openNext();
+            }
+        });
     }
 
     private void find(String name, Duration within, CompletableFuture<TopicView> result) {
@@ -210,21 +209,20 @@ public final class ClusterView {
             return;
         }
         resubscribing = true;
-        loop.submit(
-                () -> {
-                    resubscribing = false;
-                    if (closed) {
-                        return;
-                    }
-                    Watch before = watch;
-                    if (before != null) {
-                        before.end();
-                        open(before.address);
-                    } else if (!started) {
-                        started = true;
-                        openNext();
-                    }
-                });
+        loop.submit(() -> {
+            resubscribing = false;
+            if (closed) {
+                return;
+            }
+            Watch before = watch;
+            if (before != null) {
+                before.end();
+                open(before.address);
+            } else if (!started) {
+                started = true;
+                openNext();
+            }
+        });
     }
 
     private void openNext() {
@@ -270,11 +268,10 @@ public final class ClusterView {
         }
         boolean moved = !next.equals(snapshot);
         snapshot = next;
-        waiters.removeIf(
-                waiter -> {
-                    TopicView found = next.topic(waiter.name);
-                    return found != null && waiter.result.complete(found);
-                });
+        waiters.removeIf(waiter -> {
+            TopicView found = next.topic(waiter.name);
+            return found != null && waiter.result.complete(found);
+        });
         if (moved) {
             List.copyOf(listeners).forEach(listener -> listener.onCluster(next));
         }
@@ -292,9 +289,8 @@ public final class ClusterView {
                 waiter.asked = true;
                 var unused =
                         lookup.find(waiter.name)
-                                .whenComplete(
-                                        (found, failure) ->
-                                                loop.submit(() -> told(waiter, failure)));
+                                .whenComplete((found, failure) ->
+                                        loop.submit(() -> told(waiter, failure)));
             }
         }
     }

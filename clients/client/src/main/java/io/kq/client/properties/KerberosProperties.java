@@ -54,9 +54,8 @@ final class KerberosProperties {
         Map<String, String> options = new HashMap<>();
         modules[0]
                 .getOptions()
-                .forEach(
-                        (name, value) ->
-                                options.put(name.toLowerCase(Locale.ROOT), String.valueOf(value)));
+                .forEach((name, value) ->
+                        options.put(name.toLowerCase(Locale.ROOT), String.valueOf(value)));
         return options;
     }
 

@@ -104,10 +104,9 @@ public final class PropertyValues {
      */
     public <T> Optional<T> choice(String key, Map<String, T> choices, String expected) {
         return text(key)
-                .map(
-                        text ->
-                                Optional.ofNullable(choices.get(text.toLowerCase(Locale.ROOT)))
-                                        .orElseThrow(() -> isNot(key, text, expected)));
+                .map(text ->
+                        Optional.ofNullable(choices.get(text.toLowerCase(Locale.ROOT)))
+                                .orElseThrow(() -> isNot(key, text, expected)));
     }
 
     public Optional<Boolean> flag(String key) {

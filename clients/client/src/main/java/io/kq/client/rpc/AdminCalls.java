@@ -88,16 +88,14 @@ public final class AdminCalls {
         }
         return calls.call(
                         TopicServiceGrpc.getCreateTopicsMethod(), request.build(), first.toString())
-                .thenApply(
-                        response -> {
-                            Map<String, CreationOutcome> outcomes = new HashMap<>();
-                            for (int i = 0; i < topics.size(); i++) {
-                                outcomes.put(
-                                        topics.get(i).name(),
-                                        AdminMapping.outcome(response.getResults(i)));
-                            }
-                            return outcomes;
-                        });
+                .thenApply(response -> {
+                    Map<String, CreationOutcome> outcomes = new HashMap<>();
+                    for (int i = 0; i < topics.size(); i++) {
+                        outcomes.put(
+                                topics.get(i).name(), AdminMapping.outcome(response.getResults(i)));
+                    }
+                    return outcomes;
+                });
     }
 
     /** As many calls as it takes, one after the other: each has the time of a call for itself. */
@@ -148,13 +146,10 @@ public final class AdminCalls {
         return calls.call(
                         TopicServiceGrpc.getListTopicsMethod(),
                         listing(pageToken).addAllNames(names).build())
-                .thenApply(
-                        page ->
-                                new TopicPage(
-                                        page.getTopicsList().stream()
-                                                .map(AdminMapping::topic)
-                                                .toList(),
-                                        page.getNextPageToken()));
+                .thenApply(page ->
+                        new TopicPage(
+                                page.getTopicsList().stream().map(AdminMapping::topic).toList(),
+                                page.getNextPageToken()));
     }
 
     /** What {@code KqAdmin.listTopicNames} says. */
@@ -175,11 +170,10 @@ public final class AdminCalls {
     public CompletableFuture<Integer> defaultMinInsyncReplicas() {
         ListTopicsRequest first = listing("").setPageSize(1).setExcludePartitions(true).build();
         return calls.call(TopicServiceGrpc.getListTopicsMethod(), first)
-                .thenApply(
-                        page ->
-                                page.getTopicsCount() == 0
-                                        ? 0
-                                        : page.getTopics(0).getDefaultMinInsyncReplicas());
+                .thenApply(page ->
+                        page.getTopicsCount() == 0
+                                ? 0
+                                : page.getTopics(0).getDefaultMinInsyncReplicas());
     }
 
     private static ListTopicsRequest.Builder listing(String pageToken) {
@@ -200,30 +194,26 @@ public final class AdminCalls {
 
     private CompletableFuture<Map<String, TopicDescription>> describePage(List<String> names) {
         return listTopics(names)
-                .thenApply(
-                        topics ->
-                                topics.stream()
-                                        .collect(
-                                                Collectors.toMap(
-                                                        TopicDescription::name,
-                                                        Function.identity())));
+                .thenApply(topics ->
+                        topics.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                TopicDescription::name, Function.identity())));
     }
 
     public CompletableFuture<ClusterDescription> describeCluster() {
         // An older node does not count the topics, so they have to be fetched.
         CompletableFuture<GetMetadataResponse> metadata =
                 getMetadata(true)
-                        .thenCompose(
-                                brief ->
-                                        brief.hasTopicCount()
-                                                ? CompletableFuture.completedFuture(brief)
-                                                : getMetadata(false));
-        return metadata.thenCompose(
-                cluster ->
-                        calls.call(
-                                        ClusterServiceGrpc.getListBrokersMethod(),
-                                        ListBrokersRequest.getDefaultInstance())
-                                .thenApply(brokers -> AdminMapping.cluster(cluster, brokers)));
+                        .thenCompose(brief ->
+                                brief.hasTopicCount()
+                                        ? CompletableFuture.completedFuture(brief)
+                                        : getMetadata(false));
+        return metadata.thenCompose(cluster ->
+                calls.call(
+                                ClusterServiceGrpc.getListBrokersMethod(),
+                                ListBrokersRequest.getDefaultInstance())
+                        .thenApply(brokers -> AdminMapping.cluster(cluster, brokers)));
     }
 
     private CompletableFuture<GetMetadataResponse> getMetadata(boolean excludeTopics) {
@@ -237,11 +227,8 @@ public final class AdminCalls {
         return calls.call(
                         TrafficServiceGrpc.getGetTrafficMethod(),
                         GetTrafficRequest.getDefaultInstance())
-                .thenApply(
-                        response ->
-                                response.getNodesList().stream()
-                                        .map(AdminMapping::traffic)
-                                        .toList());
+                .thenApply(response ->
+                        response.getNodesList().stream().map(AdminMapping::traffic).toList());
     }
 
     /** Implements {@code KqAdmin.listClients}. */

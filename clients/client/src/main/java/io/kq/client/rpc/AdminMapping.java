@@ -176,15 +176,14 @@ final class AdminMapping {
     static ClusterDescription.Quorum quorum(Quorum quorum) {
         List<ClusterDescription.Voter> voters = new ArrayList<>();
         quorum.getVotersList()
-                .forEach(
-                        voter ->
-                                voters.add(
-                                        new ClusterDescription.Voter(
-                                                voter.getId(),
-                                                voter.getAddress(),
-                                                voter.getLag(),
-                                                voter.getUp(),
-                                                voter.getDirectoryId())));
+                .forEach(voter ->
+                        voters.add(
+                                new ClusterDescription.Voter(
+                                        voter.getId(),
+                                        voter.getAddress(),
+                                        voter.getLag(),
+                                        voter.getUp(),
+                                        voter.getDirectoryId())));
         return new ClusterDescription.Quorum(
                 quorum.getLeaderId(),
                 quorum.getTerm(),

@@ -140,12 +140,11 @@ public final class ClientLoop implements EventLoop {
             return;
         }
         CompletableFuture<Void> over = new CompletableFuture<>();
-        thread.execute(
-                () -> {
-                    ended = true;
-                    failAnswers();
-                    over.complete(null);
-                });
+        thread.execute(() -> {
+            ended = true;
+            failAnswers();
+            over.complete(null);
+        });
         if (!isCurrent()) {
             over.completeOnTimeout(null, CLOSE_MAX.toMillis(), TimeUnit.MILLISECONDS).join();
             failAnswers(); // also while somebody's callback holds up the thread

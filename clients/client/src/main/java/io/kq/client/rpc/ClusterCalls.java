@@ -38,10 +38,8 @@ public final class ClusterCalls implements TopicLookup, ProducerIds {
         InitProducerRequest request =
                 InitProducerRequest.newBuilder().setRequestId(requestId).build();
         return calls.call(LogServiceGrpc.getInitProducerMethod(), request, requestId)
-                .thenApply(
-                        response ->
-                                new ProducerIdentity(
-                                        response.getProducerId(),
-                                        (short) response.getProducerEpoch()));
+                .thenApply(response ->
+                        new ProducerIdentity(
+                                response.getProducerId(), (short) response.getProducerEpoch()));
     }
 }

@@ -105,22 +105,20 @@ public record DeletedTopicCalls(UnaryCalls calls, RandomSource random) {
             CopyTopicRequest request, DoubleConsumer progress, CompletableFuture<UUID> result) {
         var unused =
                 calls.callNewer(TopicCopyServiceGrpc.getCopyTopicMethod(), request)
-                        .thenAccept(
-                                response -> {
-                                    if (!response.getTopicId().isEmpty()) {
-                                        result.complete(AdminMapping.uuid(response.getTopicId()));
-                                    } else if (!result.isDone()) {
-                                        progress.accept(
-                                                (double) response.getCopiedBytes()
-                                                        / Math.max(1, response.getTotalBytes()));
-                                        poll(request, progress, result);
-                                    }
-                                })
-                        .exceptionally(
-                                failure -> {
-                                    result.completeExceptionally(failure);
-                                    return null;
-                                });
+                        .thenAccept(response -> {
+                            if (!response.getTopicId().isEmpty()) {
+                                result.complete(AdminMapping.uuid(response.getTopicId()));
+                            } else if (!result.isDone()) {
+                                progress.accept(
+                                        (double) response.getCopiedBytes()
+                                                / Math.max(1, response.getTotalBytes()));
+                                poll(request, progress, result);
+                            }
+                        })
+                        .exceptionally(failure -> {
+                            result.completeExceptionally(failure);
+                            return null;
+                        });
     }
 
     private static ByteString bytes(UUID id) {

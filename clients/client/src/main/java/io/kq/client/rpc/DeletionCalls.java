@@ -57,13 +57,12 @@ public final class DeletionCalls {
                 return;
             }
             DeleteRecordsRequest.Builder request = DeleteRecordsRequest.newBuilder();
-            open.forEach(
-                    (partition, offset) ->
-                            request.addDeletions(
-                                    RecordDeletion.newBuilder()
-                                            .setTopic(partition.topic())
-                                            .setPartition(partition.partition())
-                                            .setBeforeOffset(offset)));
+            open.forEach((partition, offset) ->
+                    request.addDeletions(
+                            RecordDeletion.newBuilder()
+                                    .setTopic(partition.topic())
+                                    .setPartition(partition.partition())
+                                    .setBeforeOffset(offset)));
             var unused =
                     calls.call(LogServiceGrpc.getDeleteRecordsMethod(), request.build())
                             .whenComplete((response, failure) -> ended(open, response, failure));

@@ -53,15 +53,13 @@ final class HealthMapping {
 
     static List<ProbeStep> steps(ProbeClusterResponse response) {
         return response.getStepsList().stream()
-                .map(
-                        step ->
-                                new ProbeStep(
-                                        step.getName(),
-                                        step.getBrokerId(),
-                                        step.getShard(),
-                                        Duration.ofMillis(step.getDurationMs()),
-                                        Optional.of(step.getError())
-                                                .filter(text -> !text.isEmpty())))
+                .map(step ->
+                        new ProbeStep(
+                                step.getName(),
+                                step.getBrokerId(),
+                                step.getShard(),
+                                Duration.ofMillis(step.getDurationMs()),
+                                Optional.of(step.getError()).filter(text -> !text.isEmpty())))
                 .toList();
     }
 }

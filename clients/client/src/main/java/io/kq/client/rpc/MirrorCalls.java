@@ -39,11 +39,8 @@ public final class MirrorCalls implements Mirrors {
         return calls.callNewer(
                         MirrorServiceGrpc.getListMirrorsMethod(),
                         ListMirrorsRequest.newBuilder().setName(name).build())
-                .thenApply(
-                        response ->
-                                response.getMirrorsList().stream()
-                                        .map(MirrorCodec::fromProto)
-                                        .toList());
+                .thenApply(response ->
+                        response.getMirrorsList().stream().map(MirrorCodec::fromProto).toList());
     }
 
     @Override
@@ -83,12 +80,11 @@ public final class MirrorCalls implements Mirrors {
             var unused =
                     call.thenApply(MirrorCodec::fromProto)
                             .thenAccept(this::onResponse)
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        if (failure != null) {
-                                            onFailure(RejectionCodec.fromThrowable(failure));
-                                        }
-                                    });
+                            .whenComplete((done, failure) -> {
+                                if (failure != null) {
+                                    onFailure(RejectionCodec.fromThrowable(failure));
+                                }
+                            });
         }
 
         private void onResponse(MirrorTask task) {

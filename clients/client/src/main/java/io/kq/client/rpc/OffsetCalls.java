@@ -86,23 +86,21 @@ public final class OffsetCalls implements OffsetLookup {
                 return;
             }
             ListOffsetsRequest.Builder request = ListOffsetsRequest.newBuilder();
-            queries.forEach(
-                    query ->
-                            request.addQueries(
-                                    AdminMapping.toProto(query).toBuilder()
-                                            .setIsolation(isolation)
-                                            .setAllowStale(allowsStale)
-                                            .setSkipTrailingMarkers(skipsMarkers)));
+            queries.forEach(query ->
+                    request.addQueries(
+                            AdminMapping.toProto(query).toBuilder()
+                                    .setIsolation(isolation)
+                                    .setAllowStale(allowsStale)
+                                    .setSkipTrailingMarkers(skipsMarkers)));
             var unused =
                     calls.call(LogServiceGrpc.getListOffsetsMethod(), request.build())
-                            .whenComplete(
-                                    (response, failure) -> {
-                                        if (failure == null) {
-                                            answered(queries, response);
-                                        } else {
-                                            result.completeExceptionally(failure);
-                                        }
-                                    });
+                            .whenComplete((response, failure) -> {
+                                if (failure == null) {
+                                    answered(queries, response);
+                                } else {
+                                    result.completeExceptionally(failure);
+                                }
+                            });
         }
 
         private void answered(List<OffsetQuery> queries, ListOffsetsResponse response) {

@@ -86,11 +86,8 @@ public final class OperatorCalls {
                         DescribeConfigsRequest.newBuilder()
                                 .setResource(OperatorMapping.toProto(resource))
                                 .build())
-                .thenApply(
-                        response ->
-                                response.getEntriesList().stream()
-                                        .map(OperatorMapping::config)
-                                        .toList());
+                .thenApply(response ->
+                        response.getEntriesList().stream().map(OperatorMapping::config).toList());
     }
 
     /** What {@code KqAdmin.alterConfigs} says. */
@@ -158,11 +155,8 @@ public final class OperatorCalls {
                         PartitionServiceGrpc.getElectLeadersMethod(),
                         OperatorMapping.toProto(unclean, partitions, requestId),
                         requestId)
-                .thenApply(
-                        response ->
-                                response.getResultsList().stream()
-                                        .map(OperatorMapping::outcome)
-                                        .toList());
+                .thenApply(response ->
+                        response.getResultsList().stream().map(OperatorMapping::outcome).toList());
     }
 
     /** What {@code KqAdmin.alterReplicas} says. */
@@ -176,9 +170,8 @@ public final class OperatorCalls {
                         .setRequestId(requestId)
                         .setValidateOnly(validateOnly)
                         .setPlanned(planned);
-        targets.forEach(
-                (partition, target) ->
-                        request.addReassignments(OperatorMapping.toProto(partition, target)));
+        targets.forEach((partition, target) ->
+                request.addReassignments(OperatorMapping.toProto(partition, target)));
         return calls.call(
                         PartitionServiceGrpc.getAlterReplicaAssignmentsMethod(),
                         request.build(),

@@ -67,12 +67,11 @@ final class OperatorMapping {
                 AlterConfigsRequest.newBuilder()
                         .setRequestId(requestId)
                         .setResource(toProto(resource));
-        changes.forEach(
-                (name, value) -> {
-                    ConfigChange.Builder change = ConfigChange.newBuilder().setName(name);
-                    value.ifPresent(change::setValue);
-                    request.addChanges(change);
-                });
+        changes.forEach((name, value) -> {
+            ConfigChange.Builder change = ConfigChange.newBuilder().setName(name);
+            value.ifPresent(change::setValue);
+            request.addChanges(change);
+        });
         return request.build();
     }
 
@@ -81,12 +80,11 @@ final class OperatorMapping {
                 response.getBefore(),
                 response.getAfter(),
                 response.getReadersList().stream()
-                        .map(
-                                reader ->
-                                        new MetadataUpgrade.Reader(
-                                                reader.getNodeId(),
-                                                reader.getSoftwareVersion(),
-                                                reader.getMetadataVersionMax()))
+                        .map(reader ->
+                                new MetadataUpgrade.Reader(
+                                        reader.getNodeId(),
+                                        reader.getSoftwareVersion(),
+                                        reader.getMetadataVersionMax()))
                         .toList());
     }
 
@@ -132,12 +130,9 @@ final class OperatorMapping {
                 election.getLogEndOffset(),
                 List.copyOf(election.getCompleteBrokerIdsList()),
                 election.getRunningLogsList().stream()
-                        .map(
-                                end ->
-                                        new ElectionOutcome.LogEnd(
-                                                end.getBrokerId(),
-                                                end.getLastEpoch(),
-                                                end.getEndOffset()))
+                        .map(end ->
+                                new ElectionOutcome.LogEnd(
+                                        end.getBrokerId(), end.getLastEpoch(), end.getEndOffset()))
                         .toList());
     }
 

@@ -33,13 +33,12 @@ public final class Pages {
             Function<P, String> nextToken,
             Function<P, Stream<T>> items) {
         return request.apply(token)
-                .thenCompose(
-                        page -> {
-                            items.apply(page).forEachOrdered(found::add);
-                            String next = nextToken.apply(page);
-                            return next.isEmpty()
-                                    ? CompletableFuture.completedFuture(List.copyOf(found))
-                                    : from(next, found, request, nextToken, items);
-                        });
+                .thenCompose(page -> {
+                    items.apply(page).forEachOrdered(found::add);
+                    String next = nextToken.apply(page);
+                    return next.isEmpty()
+                            ? CompletableFuture.completedFuture(List.copyOf(found))
+                            : from(next, found, request, nextToken, items);
+                });
     }
 }

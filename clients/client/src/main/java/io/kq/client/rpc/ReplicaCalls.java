@@ -49,14 +49,13 @@ public final class ReplicaCalls {
                 ListReplicasResponse::getNextPageToken,
                 page ->
                         page.getReplicasList().stream()
-                                .map(
-                                        one ->
-                                                new ReplicaDescription(
-                                                        brokerId,
-                                                        new TopicPartition(
-                                                                one.getTopic(), one.getPartition()),
-                                                        one.getDirectory(),
-                                                        one.getSizeBytes())));
+                                .map(one ->
+                                        new ReplicaDescription(
+                                                brokerId,
+                                                new TopicPartition(
+                                                        one.getTopic(), one.getPartition()),
+                                                one.getDirectory(),
+                                                one.getSizeBytes())));
     }
 
     /** See {@code KqAdmin.listProducers}. */

@@ -50,12 +50,11 @@ public final class RoutedCalls {
                     result.complete(response);
                 });
         var unused =
-                result.whenComplete(
-                        (response, failure) -> {
-                            if (result.isCancelled()) {
-                                attempt.cancel();
-                            }
-                        });
+                result.whenComplete((response, failure) -> {
+                    if (result.isCancelled()) {
+                        attempt.cancel();
+                    }
+                });
         return result;
     }
 

@@ -140,12 +140,11 @@ final class SocketThread {
 
     /** Ends all calls, and the thread. Waits for it, unless called on it. Any thread. */
     void end() {
-        loop.execute(
-                () -> {
-                    List<ManagedChannel> all = List.copyOf(channels.values());
-                    channels.clear();
-                    all.forEach(ManagedChannel::shutdownNow); // calls that fail may look here again
-                });
+        loop.execute(() -> {
+            List<ManagedChannel> all = List.copyOf(channels.values());
+            channels.clear();
+            all.forEach(ManagedChannel::shutdownNow); // calls that fail may look here again
+        });
         Future<?> over = group.shutdownGracefully(0, END_MAX.toMillis(), TimeUnit.MILLISECONDS);
         if (!loop.inEventLoop()) {
             over.awaitUninterruptibly(END_MAX.toMillis());

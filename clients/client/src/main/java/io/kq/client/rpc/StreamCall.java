@@ -125,36 +125,33 @@ public final class StreamCall<Q, A> {
 
         @Override
         public void onReady() {
-            later(
-                    () -> {
-                        if (!over) {
-                            wasReady = true;
-                            events.onReady();
-                        }
-                    });
+            later(() -> {
+                if (!over) {
+                    wasReady = true;
+                    events.onReady();
+                }
+            });
         }
 
         @Override
         public void onMessage(A message) {
-            loop.run(
-                    () -> {
-                        if (over) {
-                            events.onDropped(message);
-                        } else {
-                            wasReady = true;
-                            events.onMessage(message);
-                        }
-                    });
+            loop.run(() -> {
+                if (over) {
+                    events.onDropped(message);
+                } else {
+                    wasReady = true;
+                    events.onMessage(message);
+                }
+            });
         }
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            later(
-                    () -> {
-                        if (!over) {
-                            end(CallFailure.of(status, trailers, wasConnected()));
-                        }
-                    });
+            later(() -> {
+                if (!over) {
+                    end(CallFailure.of(status, trailers, wasConnected()));
+                }
+            });
         }
 
         /** In a task of its own: gRPC may call from within a method that the loop just called. */

@@ -96,14 +96,12 @@ public final class UnaryCalls {
                         + alternative
                         + ".";
         return loop.awaited(call.result())
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedFuture(
-                                        RejectionCodec.fromThrowable(failure).code()
-                                                        == ErrorCode.MESSAGE_TOO_LARGE
-                                                ? new RejectedException(
-                                                        ErrorCode.LIMIT_EXCEEDED, tooLarge)
-                                                : failure));
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(
+                                RejectionCodec.fromThrowable(failure).code()
+                                                == ErrorCode.MESSAGE_TOO_LARGE
+                                        ? new RejectedException(ErrorCode.LIMIT_EXCEEDED, tooLarge)
+                                        : failure));
     }
 
     ClientLoop loop() {

@@ -115,14 +115,13 @@ public final class Acknowledger {
             request.forEach(pending -> byOffset.put(pending.offset, pending.outcome));
             var unused =
                     link.acknowledge(partition, byOffset)
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        if (failure == null) {
-                                            onStored(request);
-                                        } else {
-                                            onFailed(request, rejection(failure));
-                                        }
-                                    });
+                            .whenComplete((done, failure) -> {
+                                if (failure == null) {
+                                    onStored(request);
+                                } else {
+                                    onFailed(request, rejection(failure));
+                                }
+                            });
         }
 
         /** Renewals travel apart, because a group can forbid them. */

@@ -115,12 +115,11 @@ public final class HeldRecords {
     private void renew(RecordLock lock) {
         var unused =
                 acknowledge(lock, AcknowledgeType.RENEW)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (!(failure instanceof RejectedException rejection)
-                                            || Retry.isTransient(rejection)) {
-                                        renewing.remove(lock);
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (!(failure instanceof RejectedException rejection)
+                                    || Retry.isTransient(rejection)) {
+                                renewing.remove(lock);
+                            }
+                        });
     }
 }

@@ -112,7 +112,7 @@ public final class Receiver {
 
     /** Once for each join, however many polls end while the cluster is away. */
     @SuppressWarnings("ReferenceEquality")
-private void awaitJoin(CompletableFuture<Void> joined) {
+    private void awaitJoin(CompletableFuture<Void> joined) {
         if (joined != awaitedJoin) {
             awaitedJoin = joined;
             var unused = joined.whenComplete((done, failure) -> advance());
@@ -141,15 +141,14 @@ private void awaitJoin(CompletableFuture<Void> joined) {
         CompletableFuture<ShareLink.Received> started = link.receive(current.recordsMax(), wait);
         call = started;
         var unused =
-                started.whenComplete(
-                        (received, failure) -> {
-                            call = null;
-                            if (failure == null) {
-                                onReceived(received);
-                            } else if (failure instanceof RejectedException rejection) {
-                                onFailed(rejection);
-                            }
-                        });
+                started.whenComplete((received, failure) -> {
+                    call = null;
+                    if (failure == null) {
+                        onReceived(received);
+                    } else if (failure instanceof RejectedException rejection) {
+                        onFailed(rejection);
+                    }
+                });
     }
 
     private void onReceived(ShareLink.Received received) {

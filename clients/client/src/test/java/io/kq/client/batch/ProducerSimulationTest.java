@@ -58,102 +58,97 @@ class ProducerSimulationTest {
 
     @Test
     void writesEachRecordOnceAndInOrderWhateverBreaksMeanwhile() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed * 31);
-                    SimulatedProducer producer =
-                            new SimulatedProducer(seed, PARTITIONS, SimulatedProducer.SETTINGS);
-                    producer.cluster.setFaults(new SimulatedCluster.Faults(15, 30, 15, 10, 100));
-                    sendAndDisturb(producer, random, 400);
-                    producer.cluster.setFaults(SimulatedCluster.Faults.NONE);
-                    upAgain(producer);
-                    producer.finish(Duration.ofSeconds(60));
-                    for (Sent sent : producer.all) {
-                        assertThat(sent.failure).as(sent.value).isNull();
-                    }
-                    assertExactlyOnceInOrder(producer);
-                });
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed * 31);
+            SimulatedProducer producer =
+                    new SimulatedProducer(seed, PARTITIONS, SimulatedProducer.SETTINGS);
+            producer.cluster.setFaults(new SimulatedCluster.Faults(15, 30, 15, 10, 100));
+            sendAndDisturb(producer, random, 400);
+            producer.cluster.setFaults(SimulatedCluster.Faults.NONE);
+            upAgain(producer);
+            producer.finish(Duration.ofSeconds(60));
+            for (Sent sent : producer.all) {
+                assertThat(sent.failure).as(sent.value).isNull();
+            }
+            assertExactlyOnceInOrder(producer);
+        });
     }
 
     @Test
     void neverWritesTwiceNorOutOfOrderWhenBatchesFailForGood() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed * 37);
-                    ProducerSettings impatient =
-                            withDeliveryTimeout(Duration.ofMillis(150 + random.nextInt(400)));
-                    SimulatedProducer producer = new SimulatedProducer(seed, PARTITIONS, impatient);
-                    producer.cluster.setFaults(new SimulatedCluster.Faults(30, 100, 60, 20, 200));
-                    producer.cluster.setMessageBytesMax(500);
-                    sendAndDisturb(producer, random, 400);
-                    producer.cluster.setFaults(SimulatedCluster.Faults.NONE);
-                    upAgain(producer);
-                    producer.finish(Duration.ofSeconds(60));
-                    producer.run(Duration.ofSeconds(1));
-                    for (int i = 0; i < 20; i++) {
-                        producer.send(i % PARTITIONS, "last" + i);
-                    }
-                    producer.finish(Duration.ofSeconds(60));
-                    assertSound(producer);
-                });
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed * 37);
+            ProducerSettings impatient =
+                    withDeliveryTimeout(Duration.ofMillis(150 + random.nextInt(400)));
+            SimulatedProducer producer = new SimulatedProducer(seed, PARTITIONS, impatient);
+            producer.cluster.setFaults(new SimulatedCluster.Faults(30, 100, 60, 20, 200));
+            producer.cluster.setMessageBytesMax(500);
+            sendAndDisturb(producer, random, 400);
+            producer.cluster.setFaults(SimulatedCluster.Faults.NONE);
+            upAgain(producer);
+            producer.finish(Duration.ofSeconds(60));
+            producer.run(Duration.ofSeconds(1));
+            for (int i = 0; i < 20; i++) {
+                producer.send(i % PARTITIONS, "last" + i);
+            }
+            producer.finish(Duration.ofSeconds(60));
+            assertSound(producer);
+        });
     }
 
     /** Odd seeds start shortly before the epoch at which a partition changes its producer id. */
     @Test
     void delayedRequestsNeverLandBehindLaterRecords() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed * 43);
-                    ProducerSettings impatient =
-                            withDeliveryTimeout(Duration.ofMillis(100 + random.nextInt(200)));
-                    int firstEpoch = seed % 2 == 0 ? 0 : (1 << 14) - 1 - random.nextInt(4);
-                    SimulatedProducer producer =
-                            new SimulatedProducer(seed, PARTITIONS, impatient, firstEpoch);
-                    producer.cluster.setFaults(new SimulatedCluster.Faults(15, 50, 30, 20, 100));
-                    producer.cluster.setMessageBytesMax(500);
-                    producer.cluster.delayBatches(100);
-                    for (int round = 0; round < 8; round++) {
-                        sendAndDisturb(producer, random, 50);
-                        producer.run(Duration.ofMillis(random.nextInt(300)));
-                        if (random.nextInt(2) == 0) {
-                            producer.cluster.deliverDelayed();
-                        }
-                    }
-                    producer.finish(Duration.ofSeconds(60));
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed * 43);
+            ProducerSettings impatient =
+                    withDeliveryTimeout(Duration.ofMillis(100 + random.nextInt(200)));
+            int firstEpoch = seed % 2 == 0 ? 0 : (1 << 14) - 1 - random.nextInt(4);
+            SimulatedProducer producer =
+                    new SimulatedProducer(seed, PARTITIONS, impatient, firstEpoch);
+            producer.cluster.setFaults(new SimulatedCluster.Faults(15, 50, 30, 20, 100));
+            producer.cluster.setMessageBytesMax(500);
+            producer.cluster.delayBatches(100);
+            for (int round = 0; round < 8; round++) {
+                sendAndDisturb(producer, random, 50);
+                producer.run(Duration.ofMillis(random.nextInt(300)));
+                if (random.nextInt(2) == 0) {
                     producer.cluster.deliverDelayed();
-                    assertSound(producer);
-                });
+                }
+            }
+            producer.finish(Duration.ofSeconds(60));
+            producer.cluster.deliverDelayed();
+            assertSound(producer);
+        });
     }
 
     @Test
     void onlyTheRecordsThatTheTopicRejectsFail() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed * 41);
-                    SimulatedProducer producer =
-                            new SimulatedProducer(seed, PARTITIONS, SimulatedProducer.SETTINGS);
-                    boolean faulty = seed % 2 == 0;
-                    if (faulty) {
-                        producer.cluster.setFaults(
-                                new SimulatedCluster.Faults(15, 30, 15, 10, 100));
-                    }
-                    int oneIn = 1 + random.nextInt(30);
-                    for (int i = 0; i < 200; i++) {
-                        String kind = random.nextInt(oneIn) == 0 ? SimulatedLog.INVALID : "valid";
-                        producer.send(random.nextInt(PARTITIONS), kind + i);
-                        producer.run(Duration.ofMillis(random.nextInt(20) / 19));
-                    }
-                    producer.finish(Duration.ofMinutes(2));
-                    assertSound(producer);
-                    for (Sent sent : producer.all) {
-                        // After a lost answer a batch may be in the log, and cannot be split.
-                        if (!faulty || sent.failure == null || sent.failure.definite()) {
-                            assertThat(sent.failure != null)
-                                    .as(sent.value)
-                                    .isEqualTo(sent.value.startsWith(SimulatedLog.INVALID));
-                        }
-                    }
-                });
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed * 41);
+            SimulatedProducer producer =
+                    new SimulatedProducer(seed, PARTITIONS, SimulatedProducer.SETTINGS);
+            boolean faulty = seed % 2 == 0;
+            if (faulty) {
+                producer.cluster.setFaults(new SimulatedCluster.Faults(15, 30, 15, 10, 100));
+            }
+            int oneIn = 1 + random.nextInt(30);
+            for (int i = 0; i < 200; i++) {
+                String kind = random.nextInt(oneIn) == 0 ? SimulatedLog.INVALID : "valid";
+                producer.send(random.nextInt(PARTITIONS), kind + i);
+                producer.run(Duration.ofMillis(random.nextInt(20) / 19));
+            }
+            producer.finish(Duration.ofMinutes(2));
+            assertSound(producer);
+            for (Sent sent : producer.all) {
+                // After a lost answer a batch may be in the log, and cannot be split.
+                if (!faulty || sent.failure == null || sent.failure.definite()) {
+                    assertThat(sent.failure != null)
+                            .as(sent.value)
+                            .isEqualTo(sent.value.startsWith(SimulatedLog.INVALID));
+                }
+            }
+        });
     }
 
     private static void sendAndDisturb(SimulatedProducer producer, RandomSource random, int count) {

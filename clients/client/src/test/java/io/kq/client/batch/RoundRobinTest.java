@@ -57,12 +57,11 @@ class RoundRobinTest {
         AtomicIntegerArray taken = new AtomicIntegerArray(PARTITIONS);
         IntStream.range(0, count)
                 .parallel()
-                .forEach(
-                        i -> {
-                            int partition = roundRobin.next(queues, Load.BUSY);
-                            taken.incrementAndGet(partition);
-                            PartitionQueue.Appended unused = append(queues[partition]);
-                        });
+                .forEach(i -> {
+                    int partition = roundRobin.next(queues, Load.BUSY);
+                    taken.incrementAndGet(partition);
+                    PartitionQueue.Appended unused = append(queues[partition]);
+                });
 
         for (int i = 0; i < PARTITIONS; i++) {
             assertThat(taken.get(i)).as(taken.toString()).isGreaterThan(count / PARTITIONS / 4);

@@ -143,11 +143,10 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     private ClusterSnapshot snapshot() {
         List<PartitionLeader> now =
                 IntStream.range(0, leaders.length)
-                        .mapToObj(
-                                p ->
-                                        leaders[p] < 0
-                                                ? PartitionLeader.NONE
-                                                : new PartitionLeader(leaders[p], epoch))
+                        .mapToObj(p ->
+                                leaders[p] < 0
+                                        ? PartitionLeader.NONE
+                                        : new PartitionLeader(leaders[p], epoch))
                         .toList();
         return ClusterSnapshot.of(
                 "cluster",
@@ -215,16 +214,15 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
     @Override
     public CompletableFuture<ProducerIdentity> next() {
         CompletableFuture<ProducerIdentity> result = new CompletableFuture<>();
-        later(
-                () -> {
-                    if (chance(faults.idRefusal())) {
-                        result.completeExceptionally(
-                                new RejectedException(ErrorCode.QUORUM_LOST, "no quorum"));
-                    } else {
-                        result.complete(new ProducerIdentity(nextProducerId++, firstProducerEpoch));
-                        firstProducerEpoch = 0;
-                    }
-                });
+        later(() -> {
+            if (chance(faults.idRefusal())) {
+                result.completeExceptionally(
+                        new RejectedException(ErrorCode.QUORUM_LOST, "no quorum"));
+            } else {
+                result.complete(new ProducerIdentity(nextProducerId++, firstProducerEpoch));
+                firstProducerEpoch = 0;
+            }
+        });
         return result;
     }
 
@@ -293,12 +291,11 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
 
         @Override
         public void finish() {
-            inOrder(
-                    () -> {
-                        if (!over && !silent) {
-                            end(true);
-                        }
-                    });
+            inOrder(() -> {
+                if (!over && !silent) {
+                    end(true);
+                }
+            });
         }
 
         @Override
@@ -327,12 +324,11 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
                                 copy,
                                 each.hasDeliveryTime()));
             }
-            inOrder(
-                    () -> {
-                        copies.forEach(this::arrive);
-                        copies.forEach(each -> owe(each.bytes().capacity()));
-                        tellIfThrottled();
-                    });
+            inOrder(() -> {
+                copies.forEach(this::arrive);
+                copies.forEach(each -> owe(each.bytes().capacity()));
+                tellIfThrottled();
+            });
         }
 
         /** What comes next is read when this is paid for. */
@@ -379,12 +375,11 @@ final class SimulatedCluster implements ProduceLinks, ProducerIds, MetadataFeed 
             if (chance(faults.lostAnswer())) {
                 breakNow();
             }
-            inOrder(
-                    () -> {
-                        if (!over && !withholdsResponses) {
-                            answer.run();
-                        }
-                    });
+            inOrder(() -> {
+                if (!over && !withholdsResponses) {
+                    answer.run();
+                }
+            });
         }
 
         private Runnable answer(OutgoingBatch batch) {

@@ -119,15 +119,14 @@ public final class FakeCluster implements AutoCloseable {
         version++;
         WatchMetadataResponse response =
                 WatchMetadataResponse.newBuilder().setVersion(version).setChange(change).build();
-        watchers.removeIf(
-                watcher -> {
-                    try {
-                        watcher.onNext(response);
-                        return false;
-                    } catch (RuntimeException gone) {
-                        return true;
-                    }
-                });
+        watchers.removeIf(watcher -> {
+            try {
+                watcher.onNext(response);
+                return false;
+            } catch (RuntimeException gone) {
+                return true;
+            }
+        });
     }
 
     synchronized void watch(StreamObserver<WatchMetadataResponse> watcher) {

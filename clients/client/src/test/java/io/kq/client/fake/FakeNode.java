@@ -330,10 +330,9 @@ public final class FakeNode {
         public void onNext(FetchRequest request) {
             synchronized (this) {
                 request.getSubscribeList().forEach(each -> readers.add(new Reader(each)));
-                readers.removeIf(
-                        each ->
-                                request.getUnsubscribeIdsList()
-                                        .contains(each.subscription.getSubscriptionId()));
+                readers.removeIf(each ->
+                        request.getUnsubscribeIdsList()
+                                .contains(each.subscription.getSubscriptionId()));
                 credit += request.getCreditBytes();
             }
             pump();

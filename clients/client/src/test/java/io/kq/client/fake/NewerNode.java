@@ -68,12 +68,11 @@ public final class NewerNode implements AutoCloseable {
                             .setType(MethodDescriptor.MethodType.UNARY)
                             .setFullMethodName(service.getFullName() + "/" + method.getName())
                             .build(),
-                    ServerCalls.asyncUnaryCall(
-                            (request, responses) -> {
-                                called.add(method.getName());
-                                responses.onNext(message(method.getOutputType()));
-                                responses.onCompleted();
-                            }));
+                    ServerCalls.asyncUnaryCall((request, responses) -> {
+                        called.add(method.getName());
+                        responses.onNext(message(method.getOutputType()));
+                        responses.onCompleted();
+                    }));
         }
         return definition.build();
     }

@@ -119,10 +119,8 @@ class ConsumerSimulationTest {
 
         private boolean isAllRead() {
             return expected.entrySet().stream()
-                    .allMatch(
-                            each ->
-                                    reads.log(each.getKey()).visible.ceilingEntry(each.getValue())
-                                            == null);
+                    .allMatch(each ->
+                            reads.log(each.getKey()).visible.ceilingEntry(each.getValue()) == null);
         }
 
         private void readToTheEnd() {
@@ -161,23 +159,22 @@ class ConsumerSimulationTest {
 
     @Test
     void givesEachRecordOnceAndInOrderWhateverBreaksMeanwhile() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed);
-                    World world = new World(random, settings(FetchSettings.Reset.NONE));
-                    world.reads.setFaultsPerMille(30);
-                    world.assign(0);
-                    for (int i = 0; i < 300; i++) {
-                        disturb(world, random);
-                        world.run(random.nextInt(6));
-                        world.poll();
-                    }
-                    world.reads.setFaultsPerMille(0);
-                    world.poller.resume(world.poller.assignment());
-                    world.readToTheEnd();
-                    assertThat(world.seen).isPositive();
-                    assertThat(world.reads.lentCount()).as("memory that is kept").isZero();
-                });
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed);
+            World world = new World(random, settings(FetchSettings.Reset.NONE));
+            world.reads.setFaultsPerMille(30);
+            world.assign(0);
+            for (int i = 0; i < 300; i++) {
+                disturb(world, random);
+                world.run(random.nextInt(6));
+                world.poll();
+            }
+            world.reads.setFaultsPerMille(0);
+            world.poller.resume(world.poller.assignment());
+            world.readToTheEnd();
+            assertThat(world.seen).isPositive();
+            assertThat(world.reads.lentCount()).as("memory that is kept").isZero();
+        });
     }
 
     /** Also what had come and was never polled. */
@@ -226,23 +223,20 @@ class ConsumerSimulationTest {
 
     @Test
     void goesOnAtTheEarliestOffsetAlsoWhileNodesHaveNotHeardOfTheTopic() {
-        forSeeds(
-                seed -> {
-                    World world =
-                            new World(
-                                    RandomSource.seeded(seed),
-                                    settings(FetchSettings.Reset.EARLIEST));
-                    for (int i = 0; i < 20; i++) {
-                        world.reads.append(0, 10);
-                    }
-                    world.reads.setFaultsPerMille(500);
-                    world.assign(1_000);
-                    world.expected.put(0, 0L);
-                    world.run(2_000);
-                    world.reads.setFaultsPerMille(0);
-                    world.readToTheEnd();
-                    assertThat(world.seen).isPositive();
-                });
+        forSeeds(seed -> {
+            World world =
+                    new World(RandomSource.seeded(seed), settings(FetchSettings.Reset.EARLIEST));
+            for (int i = 0; i < 20; i++) {
+                world.reads.append(0, 10);
+            }
+            world.reads.setFaultsPerMille(500);
+            world.assign(1_000);
+            world.expected.put(0, 0L);
+            world.run(2_000);
+            world.reads.setFaultsPerMille(0);
+            world.readToTheEnd();
+            assertThat(world.seen).isPositive();
+        });
     }
 
     /** KIP-320: the group came to where it is with a leader that this member has not heard of. */
@@ -268,31 +262,30 @@ class ConsumerSimulationTest {
     /** KIP-320: also where the log has grown past the position again. */
     @Test
     void readsWhatWasWrittenWhereRecordsWereLost() {
-        forSeeds(
-                seed -> {
-                    RandomSource random = RandomSource.seeded(seed);
-                    boolean latest = random.nextInt(2) == 0;
-                    World world =
-                            new World(
-                                    random,
-                                    settings(
-                                            latest
-                                                    ? FetchSettings.Reset.LATEST
-                                                    : FetchSettings.Reset.EARLIEST));
-                    world.reads.setFaultsPerMille(20);
-                    world.assign(0);
-                    for (int i = 0; i < 5; i++) {
-                        for (int j = 0; j < 10; j++) {
-                            world.reads.append(0, 1 + random.nextInt(9));
-                        }
-                        world.readToTheEnd();
-                        long position = world.poller.position(partition(0));
-                        world.reads.lose(0, random.nextInt((int) position + 1));
-                        long cut = world.reads.log(0).endOffset;
-                        world.expected.merge(0, cut, Math::min);
-                    }
-                    world.readToTheEnd();
-                });
+        forSeeds(seed -> {
+            RandomSource random = RandomSource.seeded(seed);
+            boolean latest = random.nextInt(2) == 0;
+            World world =
+                    new World(
+                            random,
+                            settings(
+                                    latest
+                                            ? FetchSettings.Reset.LATEST
+                                            : FetchSettings.Reset.EARLIEST));
+            world.reads.setFaultsPerMille(20);
+            world.assign(0);
+            for (int i = 0; i < 5; i++) {
+                for (int j = 0; j < 10; j++) {
+                    world.reads.append(0, 1 + random.nextInt(9));
+                }
+                world.readToTheEnd();
+                long position = world.poller.position(partition(0));
+                world.reads.lose(0, random.nextInt((int) position + 1));
+                long cut = world.reads.log(0).endOffset;
+                world.expected.merge(0, cut, Math::min);
+            }
+            world.readToTheEnd();
+        });
     }
 
     /** A group's offset says it, too; and where the application wants to hear of it, it does. */

@@ -248,34 +248,30 @@ final class SimulatedReads implements FetchLinks, MetadataFeed, OffsetLookup {
         version++;
         ClusterSnapshot now = snapshot();
         List.copyOf(watchers)
-                .forEach(
-                        each ->
-                                later(
-                                        () -> {
-                                            if (watchers.contains(each)) {
-                                                each.onSnapshot(now);
-                                            }
-                                        }));
+                .forEach(each ->
+                        later(() -> {
+                            if (watchers.contains(each)) {
+                                each.onSnapshot(now);
+                            }
+                        }));
     }
 
     @Override
     public CompletableFuture<Void> find(List<OffsetQuery> queries, Answers answers) {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        later(
-                () -> {
-                    if (random.nextInt(1000) < faultsPerMille) {
-                        result.completeExceptionally(
-                                new RejectedException(ErrorCode.TOPIC_NOT_FOUND, "it is behind"));
-                        return;
-                    }
-                    for (OffsetQuery query : queries) {
-                        Log log = logs[query.partition().partition()];
-                        boolean earliest = query.kind() == OffsetQuery.Kind.EARLIEST;
-                        answers.onOffset(
-                                query.partition(), earliest ? log.startOffset : log.endOffset);
-                    }
-                    result.complete(null);
-                });
+        later(() -> {
+            if (random.nextInt(1000) < faultsPerMille) {
+                result.completeExceptionally(
+                        new RejectedException(ErrorCode.TOPIC_NOT_FOUND, "it is behind"));
+                return;
+            }
+            for (OffsetQuery query : queries) {
+                Log log = logs[query.partition().partition()];
+                boolean earliest = query.kind() == OffsetQuery.Kind.EARLIEST;
+                answers.onOffset(query.partition(), earliest ? log.startOffset : log.endOffset);
+            }
+            result.complete(null);
+        });
         return result;
     }
 
@@ -461,13 +457,12 @@ final class SimulatedReads implements FetchLinks, MetadataFeed, OffsetLookup {
             credit -= data.remaining();
             long nextOffset = next;
             boolean tooLarge = random.nextInt(1000) < faultsPerMille;
-            inOrder(
-                    () ->
-                            listener.onFetched(
-                                    new Fetched(
-                                            each.id,
-                                            nextOffset,
-                                            new LentBatches(data, lentCount, tooLarge))));
+            inOrder(() ->
+                    listener.onFetched(
+                            new Fetched(
+                                    each.id,
+                                    nextOffset,
+                                    new LentBatches(data, lentCount, tooLarge))));
             return true;
         }
     }

@@ -34,11 +34,10 @@ class SocketThreadTest {
     }
 
     private void heard(long brokerEpoch, boolean fenced) throws Exception {
-        onThread(
-                () -> {
-                    thread.heard(NODE, brokerEpoch, fenced);
-                    return true;
-                });
+        onThread(() -> {
+            thread.heard(NODE, brokerEpoch, fenced);
+            return true;
+        });
     }
 
     @Test

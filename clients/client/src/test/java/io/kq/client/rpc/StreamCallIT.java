@@ -85,19 +85,18 @@ class StreamCallIT {
     private boolean call() {
         NodeAddress address = NodeAddress.parseAll(List.of("127.0.0.1:" + server.getPort())).get(0);
         Outcome outcome = new Outcome();
-        loop.submit(
-                () -> {
-                    var call =
-                            StreamCall.start(
-                                    loop,
-                                    channels,
-                                    address,
-                                    ShareGroupServiceGrpc.getAcknowledgeMethod(),
-                                    outcome);
-                    call.request(2);
-                    call.send(AcknowledgeRequest.getDefaultInstance());
-                    call.halfClose();
-                });
+        loop.submit(() -> {
+            var call =
+                    StreamCall.start(
+                            loop,
+                            channels,
+                            address,
+                            ShareGroupServiceGrpc.getAcknowledgeMethod(),
+                            outcome);
+            call.request(2);
+            call.send(AcknowledgeRequest.getDefaultInstance());
+            call.halfClose();
+        });
         return outcome.ended.join();
     }
 
@@ -127,11 +126,10 @@ class StreamCallIT {
         public void acknowledge(
                 AcknowledgeRequest request, StreamObserver<AcknowledgeResponse> responses) {
             CompletableFuture.delayedExecutor(serviceTime.toMillis(), MILLISECONDS)
-                    .execute(
-                            () -> {
-                                responses.onNext(AcknowledgeResponse.getDefaultInstance());
-                                responses.onCompleted();
-                            });
+                    .execute(() -> {
+                        responses.onNext(AcknowledgeResponse.getDefaultInstance());
+                        responses.onCompleted();
+                    });
         }
     }
 

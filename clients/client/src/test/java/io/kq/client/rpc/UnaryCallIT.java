@@ -66,11 +66,10 @@ class UnaryCallIT {
             CompletableFuture<List<CompletableFuture<List<TopicDescription>>>> begun =
                     new CompletableFuture<>();
 
-            loop.submit(
-                    () -> {
-                        begun.complete(clients.stream().map(AdminCalls::listTopics).toList());
-                        standStill(HELD_UP);
-                    });
+            loop.submit(() -> {
+                begun.complete(clients.stream().map(AdminCalls::listTopics).toList());
+                standStill(HELD_UP);
+            });
 
             assertThat(begun.join()).allSatisfy(topics -> assertThat(topics.join()).hasSize(1));
         }
@@ -86,12 +85,11 @@ class UnaryCallIT {
             var topics = to(LONG, proxy.address()).listTopics();
             eventually("the handshake has begun", () -> proxy.held() > 0);
 
-            loop.submit(
-                    () -> {
-                        standStill(HELD_UP);
-                        proxy.resetAll();
-                        proxy.heal();
-                    });
+            loop.submit(() -> {
+                standStill(HELD_UP);
+                proxy.resetAll();
+                proxy.heal();
+            });
 
             assertThat(topics.join()).hasSize(1);
         }

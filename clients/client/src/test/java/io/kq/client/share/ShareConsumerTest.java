@@ -62,11 +62,10 @@ class ShareConsumerTest {
         public CompletableFuture<Void> acknowledge(
                 TopicPartition partition, SortedMap<Long, Outcome> byOffset) {
             Map<Long, AcknowledgeType> types = new TreeMap<>();
-            byOffset.forEach(
-                    (offset, outcome) -> {
-                        assertThat(outcome.receipt()).isEqualTo(RECEIPT);
-                        types.put(offset, outcome.type());
-                    });
+            byOffset.forEach((offset, outcome) -> {
+                assertThat(outcome.receipt()).isEqualTo(RECEIPT);
+                types.put(offset, outcome.type());
+            });
             acknowledgements.add(new Sent(types, new CompletableFuture<>()));
             return acknowledgements.getLast().response();
         }

@@ -177,13 +177,12 @@ class TransactionsTest implements CoordinatorLink, TransactionBatches, Transacti
 
     @Test
     void aSendThatThrowsPreventsTheCommit() {
-        assertThatThrownBy(
-                        () ->
-                                transactions.send(
-                                        callback -> {
-                                            throw new ArithmeticException();
-                                        },
-                                        application))
+        assertThatThrownBy(() ->
+                        transactions.send(
+                                callback -> {
+                                    throw new ArithmeticException();
+                                },
+                                application))
                 .isInstanceOf(ArithmeticException.class);
 
         assertFails(

@@ -19,10 +19,9 @@ public record UploadedOutcome(boolean committed, int leaderEpoch) {
         }
         boolean committed =
                 footer.aborted().stream()
-                        .noneMatch(
-                                aborted ->
-                                        aborted.producerId() == producerId
-                                                && aborted.markerOffset() > firstOffset);
+                        .noneMatch(aborted ->
+                                aborted.producerId() == producerId
+                                        && aborted.markerOffset() > firstOffset);
         return Optional.of(new UploadedOutcome(committed, TierKeys.leaderEpochOf(object.name())));
     }
 }

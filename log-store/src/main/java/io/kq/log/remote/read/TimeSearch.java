@@ -103,16 +103,12 @@ record TimeSearch(RemoteIndex index, long fromOffset, long bound) {
 
     private List<Node> entries(List<TierEntry> entries) {
         return entries.stream()
-                .<Node>map(
-                        entry ->
-                                new Branch(
-                                        entry.baseOffset(),
-                                        entry.endOffset(),
-                                        entry.maxTimestampMillis(),
-                                        () ->
-                                                entry.isPage()
-                                                        ? entries(index.page(entry))
-                                                        : blocks(entry)))
+                .<Node>map(entry ->
+                        new Branch(
+                                entry.baseOffset(),
+                                entry.endOffset(),
+                                entry.maxTimestampMillis(),
+                                () -> entry.isPage() ? entries(index.page(entry)) : blocks(entry)))
                 .toList();
     }
 

@@ -57,9 +57,8 @@ class TierFormatsTest {
         objects.removeIf(one -> one.endOffset() <= startOffset);
         ManifestDraft.Result result = draft.finish(attempt, 3, 5);
         result.newPages()
-                .forEach(
-                        (page, entries) ->
-                                stored.put(page.name(), ManifestCodec.encodePage(entries)));
+                .forEach((page, entries) ->
+                        stored.put(page.name(), ManifestCodec.encodePage(entries)));
         manifest = ManifestCodec.decode(ManifestCodec.encode(result.manifest()));
         assertThat(manifest).isEqualTo(result.manifest());
     }
@@ -85,10 +84,9 @@ class TierFormatsTest {
             assertThat(manifest.objectFrom(time, offset, pages))
                     .isEqualTo(
                             objects.stream()
-                                    .filter(
-                                            one ->
-                                                    one.endOffset() > offset
-                                                            && one.maxTimestampMillis() >= time)
+                                    .filter(one ->
+                                            one.endOffset() > offset
+                                                    && one.maxTimestampMillis() >= time)
                                     .findFirst());
             assertThat(manifest.sizeBytes()).isEqualTo(100L * objects.size());
             assertThat(manifest.entries()).hasSizeLessThan(70);
@@ -110,11 +108,8 @@ class TierFormatsTest {
     void aFooterIndexesItsBatchesAndDamageIsRejected() throws IOException {
         ByteBuffer batches = ByteBuffer.allocate(5000 * RecordBatchHeader.SIZE_BYTES);
         IntStream.range(0, 5000)
-                .forEach(
-                        i ->
-                                batches.put(
-                                        BatchFilter.placeholder(
-                                                10 + 2L * i, 11 + 2L * i, i / 3000)));
+                .forEach(i ->
+                        batches.put(BatchFilter.placeholder(10 + 2L * i, 11 + 2L * i, i / 3000)));
         LogBytes source =
                 (target, position) -> {
                     int count = target.remaining();

@@ -88,9 +88,8 @@ class RemoteLogTest {
     private void publish(ManifestDraft draft) {
         ManifestDraft.Result result = draft.finish(attempt, 2, 0);
         result.newPages()
-                .forEach(
-                        (page, entries) ->
-                                store.overwrite(keys.of(page), ManifestCodec.encodePage(entries)));
+                .forEach((page, entries) ->
+                        store.overwrite(keys.of(page), ManifestCodec.encodePage(entries)));
         store.overwrite(
                 keys.manifest(attempt.manifestName()), ManifestCodec.encode(result.manifest()));
         TierPointer pointer =

@@ -31,11 +31,10 @@ public final class AclDecisions {
         checkCount(operation.bindings().size());
         for (AclBinding binding : operation.bindings()) {
             binding.problem()
-                    .ifPresent(
-                            problem -> {
-                                throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem)
-                                        .with("field", "acls");
-                            });
+                    .ifPresent(problem -> {
+                        throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem)
+                                .with("field", "acls");
+                    });
         }
         List<MetadataRecord> records =
                 new TreeSet<>(operation.bindings())
@@ -54,10 +53,9 @@ public final class AclDecisions {
     public static Decision<List<AclBinding>> delete(DeleteAcls operation, MetadataImage image) {
         List<AclBinding> chosen =
                 image.acls().bindings().stream()
-                        .filter(
-                                binding ->
-                                        operation.filters().stream()
-                                                .anyMatch(filter -> filter.test(binding)))
+                        .filter(binding ->
+                                operation.filters().stream()
+                                        .anyMatch(filter -> filter.test(binding)))
                         .toList();
         checkCount(chosen.size());
         return operation.validateOnly()

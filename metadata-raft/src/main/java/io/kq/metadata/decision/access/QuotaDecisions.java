@@ -25,11 +25,10 @@ public final class QuotaDecisions {
             AlterQuotas operation, MetadataImage image, AccessLimit limit) {
         QuotaEntity entity = operation.entity();
         entity.problem()
-                .ifPresent(
-                        problem -> {
-                            throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem)
-                                    .with("field", "entity");
-                        });
+                .ifPresent(problem -> {
+                    throw new RejectedException(ErrorCode.INVALID_ARGUMENT, problem)
+                            .with("field", "entity");
+                });
         operation.changes().forEach(QuotaDecisions::check);
         operation
                 .changes()
@@ -38,12 +37,11 @@ public final class QuotaDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         operation
                 .changes()
-                .forEach(
-                        (name, rate) -> {
-                            if (!Optional.ofNullable(now.get(name)).equals(rate)) {
-                                records.add(new QuotaChanged(entity, name, rate));
-                            }
-                        });
+                .forEach((name, rate) -> {
+                    if (!Optional.ofNullable(now.get(name)).equals(rate)) {
+                        records.add(new QuotaChanged(entity, name, rate));
+                    }
+                });
         boolean isNew = now.isEmpty() && !records.isEmpty();
         limit.check("entities with quotas", image.quotas().byEntity().size(), isNew ? 1 : 0);
         return operation.validateOnly()

@@ -56,10 +56,8 @@ public final class UserDecisions {
             return Decision.nothing(false);
         }
         List<MetadataRecord> records = new ArrayList<>();
-        users.forEach(
-                (user, credentials) ->
-                        credentials.forEach(
-                                one -> records.add(ScramCredentialChanged.of(user, one))));
+        users.forEach((user, credentials) ->
+                credentials.forEach(one -> records.add(ScramCredentialChanged.of(user, one))));
         records.add(new DecoySecretCreated(new DecoySecret(turn.random().nextUuid())));
         return Decision.of(records, true);
     }
@@ -72,31 +70,27 @@ public final class UserDecisions {
         List<MetadataRecord> records = new ArrayList<>();
         operation
                 .changes()
-                .forEach(
-                        (mechanism, credential) -> {
-                            Optional<ScramCredential> old =
-                                    Optional.ofNullable(present.get(mechanism));
-                            if (credential.isEmpty() && old.isEmpty()) {
+                .forEach((mechanism, credential) -> {
+                    Optional<ScramCredential> old = Optional.ofNullable(present.get(mechanism));
+                    if (credential.isEmpty() && old.isEmpty()) {
+                        throw new RejectedException(
+                                ErrorCode.RESOURCE_NOT_FOUND,
+                                "User '"
+                                        + user
+                                        + "' has no "
+                                        + mechanism.saslName()
+                                        + " credential.");
+                    }
+                    credential
+                            .flatMap(ScramCredential::problem)
+                            .ifPresent(problem -> {
                                 throw new RejectedException(
-                                        ErrorCode.RESOURCE_NOT_FOUND,
-                                        "User '"
-                                                + user
-                                                + "' has no "
-                                                + mechanism.saslName()
-                                                + " credential.");
-                            }
-                            credential
-                                    .flatMap(ScramCredential::problem)
-                                    .ifPresent(
-                                            problem -> {
-                                                throw new RejectedException(
-                                                        ErrorCode.UNACCEPTABLE_CREDENTIAL, problem);
-                                            });
-                            if (!credential.equals(old)) {
-                                records.add(
-                                        new ScramCredentialChanged(user, mechanism, credential));
-                            }
-                        });
+                                        ErrorCode.UNACCEPTABLE_CREDENTIAL, problem);
+                            });
+                    if (!credential.equals(old)) {
+                        records.add(new ScramCredentialChanged(user, mechanism, credential));
+                    }
+                });
         boolean isNew = present.isEmpty() && !records.isEmpty();
         limit.check("users", image.users().byName().size(), isNew ? 1 : 0);
         return operation.validateOnly()

@@ -43,10 +43,8 @@ class SignOutDecisionsTest {
         image =
                 ImageRecords.restore(
                         IntStream.range(0, SignOutDecisions.USERS_MAX)
-                                .<MetadataRecord>mapToObj(
-                                        i ->
-                                                new SignOutChanged(
-                                                        new SignOut("u" + i, 1, 100 + i), true))
+                                .<MetadataRecord>mapToObj(i ->
+                                        new SignOutChanged(new SignOut("u" + i, 1, 100 + i), true))
                                 .toList(),
                         1,
                         1);

@@ -31,12 +31,11 @@ public final class ConnectionCutoff {
             NettyServerBuilder server, EventLoopGroup acceptors, ConnectionGate gate) {
         ChannelFactory<ServerChannel> plain =
                 new ReflectiveChannelFactory<>(TunedTransport.serverChannelType(acceptors));
-        return server.channelFactory(
-                () -> {
-                    ServerChannel listener = plain.newChannel();
-                    listener.pipeline().addLast(new AcceptPacer(gate), new Acceptor());
-                    return listener;
-                });
+        return server.channelFactory(() -> {
+            ServerChannel listener = plain.newChannel();
+            listener.pipeline().addLast(new AcceptPacer(gate), new Acceptor());
+            return listener;
+        });
     }
 
     /** Ends all connections, and rejects new ones until {@link #restore}. */

@@ -50,10 +50,8 @@ final class LargeFrames {
                 builder,
                 () ->
                         announcing(
-                                encrypted(
-                                        () ->
-                                                InternalProtocolNegotiators.tls(
-                                                        tls.get(), null, null)),
+                                encrypted(() ->
+                                        InternalProtocolNegotiators.tls(tls.get(), null, null)),
                                 frameBytesMax));
     }
 

@@ -44,7 +44,7 @@ public final class MessageBuffer extends CompositeByteBuf {
      *     another transport. Valid until the stream is written to again
      */
     @SuppressWarnings("ReferenceEquality")
-public static @Nullable MessageBuffer write(OutputStream message, byte[] bytes, int count)
+    public static @Nullable MessageBuffer write(OutputStream message, byte[] bytes, int count)
             throws IOException {
         LAST.remove();
         message.write(bytes, 0, count);

@@ -65,10 +65,8 @@ public final class RegistryRecordCodec {
         if (record instanceof IdRecord id) {
             proto.getIdBuilder().setId(id.id()).setFingerprint(TopicIds.toBytes(id.fingerprint()));
             id.definition()
-                    .ifPresent(
-                            definition ->
-                                    proto.getIdBuilder()
-                                            .setDefinition(SchemaCodec.toProto(definition)));
+                    .ifPresent(definition ->
+                            proto.getIdBuilder().setDefinition(SchemaCodec.toProto(definition)));
         } else if (record instanceof VersionRecord version) {
             proto.setVersion(SchemaCodec.toProto(version));
         } else {

@@ -57,12 +57,11 @@ public final class SchemaCodec {
                         .setRuleSet(definition.ruleSet());
         definition
                 .references()
-                .forEach(
-                        one ->
-                                proto.addReferencesBuilder()
-                                        .setName(one.name())
-                                        .setSubject(one.subject())
-                                        .setVersion(one.version()));
+                .forEach(one ->
+                        proto.addReferencesBuilder()
+                                .setName(one.name())
+                                .setSubject(one.subject())
+                                .setVersion(one.version()));
         return proto.build();
     }
 
@@ -106,10 +105,9 @@ public final class SchemaCodec {
     public static SchemaConfig toProto(SubjectConfig config) {
         SchemaConfig.Builder proto = SchemaConfig.newBuilder();
         config.compatibility()
-                .ifPresent(
-                        level ->
-                                proto.setCompatibility(
-                                        SchemaCompatibility.valueOf(LEVEL + requireKnown(level))));
+                .ifPresent(level ->
+                        proto.setCompatibility(
+                                SchemaCompatibility.valueOf(LEVEL + requireKnown(level))));
         config.normalize().ifPresent(proto::setNormalize);
         config.mode()
                 .ifPresent(mode -> proto.setMode(SchemaMode.valueOf(MODE + requireKnown(mode))));
@@ -147,10 +145,9 @@ public final class SchemaCodec {
                 type(proto.getType()),
                 proto.getText(),
                 proto.getReferencesList().stream()
-                        .map(
-                                one ->
-                                        new SchemaReference(
-                                                one.getName(), one.getSubject(), one.getVersion()))
+                        .map(one ->
+                                new SchemaReference(
+                                        one.getName(), one.getSubject(), one.getVersion()))
                         .toList(),
                 proto.getMetadata(),
                 proto.getRuleSet());

@@ -53,10 +53,8 @@ class ConnectionCutoffIT {
             disk.complete(null);
             server.shutdownNow();
             Stream.of(acceptor, worker)
-                    .forEach(
-                            loops ->
-                                    loops.shutdownGracefully(0, 1, TimeUnit.SECONDS)
-                                            .syncUninterruptibly());
+                    .forEach(loops ->
+                            loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly());
         }
     }
 

@@ -262,11 +262,10 @@ class LogMethodsIT {
         return ServerServiceDefinition.builder(method.getServiceName())
                 .addMethod(
                         method,
-                        ServerCalls.asyncBidiStreamingCall(
-                                out -> {
-                                    answers.forEach(out::onNext);
-                                    return received;
-                                }))
+                        ServerCalls.asyncBidiStreamingCall(out -> {
+                            answers.forEach(out::onNext);
+                            return received;
+                        }))
                 .build();
     }
 

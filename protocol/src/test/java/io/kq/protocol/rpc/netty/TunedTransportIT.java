@@ -84,10 +84,8 @@ class TunedTransportIT {
                         .hasValue(FRAME_BYTES);
                 assertThat(frames)
                         .as("cut by the buffer's bound")
-                        .noneMatch(
-                                f ->
-                                        f.type() == RecordedFrame.DATA
-                                                && f.payload().remaining() == 1);
+                        .noneMatch(f ->
+                                f.type() == RecordedFrame.DATA && f.payload().remaining() == 1);
             }
         }
     }
@@ -232,11 +230,10 @@ class TunedTransportIT {
 
     private static RejectedException listOffsets(ManagedChannel channel) {
         return RejectionCodec.fromThrowable(
-                catchThrowable(
-                        () ->
-                                LogServiceGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(60, TimeUnit.SECONDS)
-                                        .listOffsets(ListOffsetsRequest.getDefaultInstance())));
+                catchThrowable(() ->
+                        LogServiceGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                                .listOffsets(ListOffsetsRequest.getDefaultInstance())));
     }
 
     /** Sends 300 KB and has as many sent back. */

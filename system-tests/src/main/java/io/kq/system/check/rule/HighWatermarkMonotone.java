@@ -171,16 +171,15 @@ final class HighWatermarkMonotone implements Rule {
         }
         Writes writes = ledger.writes();
         AtomicInteger last = new AtomicInteger();
-        writes.forEach(
-                value -> {
-                    long offset = writes.firstOffset(value);
-                    if (writes.partition(value) == leaders.partition() && offset >= 0) {
-                        int epoch = epochOf(leaders.partition(), offset);
-                        if (epoch >= 0 && epoch <= leaders.epoch()) {
-                            last.accumulateAndGet(writes.sentLine(value), Math::max);
-                        }
-                    }
-                });
+        writes.forEach(value -> {
+            long offset = writes.firstOffset(value);
+            if (writes.partition(value) == leaders.partition() && offset >= 0) {
+                int epoch = epochOf(leaders.partition(), offset);
+                if (epoch >= 0 && epoch <= leaders.epoch()) {
+                    last.accumulateAndGet(writes.sentLine(value), Math::max);
+                }
+            }
+        });
         return last.get();
     }
 
@@ -194,15 +193,13 @@ final class HighWatermarkMonotone implements Rule {
     private Acknowledged highestAcknowledged(int partition, int lastLine) {
         Writes writes = ledger.writes();
         List<Acknowledged> found = new ArrayList<>();
-        writes.forEach(
-                value -> {
-                    if (writes.partition(value) == partition
-                            && writes.acks(value) == Acks.ALL
-                            && writes.endLine(value) <= lastLine) {
-                        found.add(
-                                new Acknowledged(writes.ackedOffset(value), writes.endLine(value)));
-                    }
-                });
+        writes.forEach(value -> {
+            if (writes.partition(value) == partition
+                    && writes.acks(value) == Acks.ALL
+                    && writes.endLine(value) <= lastLine) {
+                found.add(new Acknowledged(writes.ackedOffset(value), writes.endLine(value)));
+            }
+        });
         return found.stream()
                 .max(Comparator.comparingLong(Acknowledged::offset))
                 .orElse(new Acknowledged(-1, 0));

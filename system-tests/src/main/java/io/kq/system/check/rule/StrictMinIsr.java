@@ -106,22 +106,20 @@ final class StrictMinIsr implements Rule {
     }
 
     private void confirm(Window window, long askedLine, int line) {
-        window.suspects.removeIf(
-                suspect -> {
-                    if (suspect.line() >= askedLine) {
-                        return false;
-                    }
-                    findings.violation(
-                            "R10",
-                            "under min ISR: partition %d: the ISR was %s from line %d to line %d;"
-                                    + " %s",
-                            window.state.partition(),
-                            window.state.isr(),
-                            window.line,
-                            line,
-                            suspect.words());
-                    return true;
-                });
+        window.suspects.removeIf(suspect -> {
+            if (suspect.line() >= askedLine) {
+                return false;
+            }
+            findings.violation(
+                    "R10",
+                    "under min ISR: partition %d: the ISR was %s from line %d to line %d;" + " %s",
+                    window.state.partition(),
+                    window.state.isr(),
+                    window.line,
+                    line,
+                    suspect.words());
+            return true;
+        });
     }
 
     private void highWatermark(Event.OffsetTold told, int line) {

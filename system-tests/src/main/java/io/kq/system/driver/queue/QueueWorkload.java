@@ -51,12 +51,11 @@ public final class QueueWorkload implements AutoCloseable {
         for (ShareGroup group : groups) {
             subscribe(group);
             new TreeMap<>(clients)
-                    .forEach(
-                            (name, client) -> {
-                                String id = group.id() + "-" + name;
-                                RandomSource random = RandomSource.seeded(seeds.nextLong());
-                                launch(id, new Worker(log, shift, group, client, id, random));
-                            });
+                    .forEach((name, client) -> {
+                        String id = group.id() + "-" + name;
+                        RandomSource random = RandomSource.seeded(seeds.nextLong());
+                        launch(id, new Worker(log, shift, group, client, id, random));
+                    });
         }
     }
 
@@ -83,14 +82,13 @@ public final class QueueWorkload implements AutoCloseable {
         log.admin()
                 .alterConfigs(ConfigResource.group(group.id()), group.newerConfigs(), false)
                 .join();
-        log.record(
-                t ->
-                        new Configured(
-                                t,
-                                group.id(),
-                                ShareGroup.DELIVERY_LIMIT,
-                                group.delay().toNanos(),
-                                group == ShareGroup.ORDERED));
+        log.record(t ->
+                new Configured(
+                        t,
+                        group.id(),
+                        ShareGroup.DELIVERY_LIMIT,
+                        group.delay().toNanos(),
+                        group == ShareGroup.ORDERED));
     }
 
     /**
@@ -164,15 +162,14 @@ public final class QueueWorkload implements AutoCloseable {
 
     private void record(ShareGroup group, Partition state) {
         int number = log.topics().number(state.id());
-        log.record(
-                t ->
-                        new Counted(
-                                t,
-                                group.id(),
-                                number,
-                                state.backlog(),
-                                state.deadLetters(),
-                                state.discarded()));
+        log.record(t ->
+                new Counted(
+                        t,
+                        group.id(),
+                        number,
+                        state.backlog(),
+                        state.deadLetters(),
+                        state.discarded()));
     }
 
     /** Returns when the workers have ended. */

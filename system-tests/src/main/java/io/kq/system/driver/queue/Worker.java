@@ -91,14 +91,13 @@ final class Worker {
                     emptyAtNanos - FETCH_AGE_MAX_TIMEOUTS * client.requestTimeout().toNanos();
             List<Job> jobs =
                     IntStream.range(0, records.size())
-                            .mapToObj(
-                                    i ->
-                                            take(
-                                                    records,
-                                                    i,
-                                                    member.deliveryCount(i),
-                                                    name,
-                                                    fetchedAfterNanos))
+                            .mapToObj(i ->
+                                    take(
+                                            records,
+                                            i,
+                                            member.deliveryCount(i),
+                                            name,
+                                            fetchedAfterNanos))
                             .toList();
             if (--batchesLeft == 0 || jobs.stream().anyMatch(this::kills)) {
                 return;
@@ -122,19 +121,18 @@ final class Worker {
                         == 1;
         int partition = log.topics().number(record.partition());
         Job job = new Job(shift.nextNumber(), record, WrittenValue.read(record.value(), partition));
-        log.record(
-                t ->
-                        new QueueEvent.Delivered(
-                                t,
-                                job.delivery(),
-                                group.id(),
-                                name,
-                                partition,
-                                record.offset(),
-                                job.value(),
-                                t - (clock.nanoTime() - fetchedAfterNanos),
-                                count,
-                                alone));
+        log.record(t ->
+                new QueueEvent.Delivered(
+                        t,
+                        job.delivery(),
+                        group.id(),
+                        name,
+                        partition,
+                        record.offset(),
+                        job.value(),
+                        t - (clock.nanoTime() - fetchedAfterNanos),
+                        count,
+                        alone));
         return job;
     }
 

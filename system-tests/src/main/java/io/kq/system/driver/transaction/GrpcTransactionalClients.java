@@ -86,12 +86,11 @@ public record GrpcTransactionalClients(ClientProfile profile) implements Transac
 
     private static List<Delivered> records(KqReader reader, Duration timeout) {
         return reader.poll(timeout).stream()
-                .map(
-                        one ->
-                                new Delivered(
-                                        new TopicPartition(one.topic(), one.partition()),
-                                        one.offset(),
-                                        one.value()))
+                .map(one ->
+                        new Delivered(
+                                new TopicPartition(one.topic(), one.partition()),
+                                one.offset(),
+                                one.value()))
                 .toList();
     }
 

@@ -134,14 +134,10 @@ public final class RecordedProducer implements AutoCloseable {
 
     /** Returns whether the group has accepted them. */
     boolean sendOffsets(Map<TopicPartition, Long> offsets, Membership membership) {
-        offsets.forEach(
-                (partition, offset) -> {
-                    int number = run.topics().number(partition);
-                    run.record(
-                            t ->
-                                    new TransactionEvent.SendingOffset(
-                                            t, transaction, number, offset));
-                });
+        offsets.forEach((partition, offset) -> {
+            int number = run.topics().number(partition);
+            run.record(t -> new TransactionEvent.SendingOffset(t, transaction, number, offset));
+        });
         try {
             producer.sendOffsets(offsets, membership);
         } catch (RejectedException error) {

@@ -60,20 +60,18 @@ final class Run {
     }
 
     void recordError(String client, RejectedException error) {
-        record(
-                t ->
-                        new TransactionEvent.ClientError(
-                                t, client, error.code().name(), error.getMessage()));
+        record(t ->
+                new TransactionEvent.ClientError(
+                        t, client, error.code().name(), error.getMessage()));
     }
 
     /** Returns the record's value in the history. */
     long recordRead(String reader, boolean committed, long position, Delivered read) {
         int partition = topics.number(read.partition());
         long value = WrittenValue.read(read.value(), partition);
-        record(
-                t ->
-                        new TransactionEvent.Read(
-                                t, reader, committed, partition, position, read.offset(), value));
+        record(t ->
+                new TransactionEvent.Read(
+                        t, reader, committed, partition, position, read.offset(), value));
         return value;
     }
 

@@ -194,17 +194,15 @@ public final class TransactionWorkload implements AutoCloseable {
         try (Reader reader = new Reader(run, "scan", true, partitions)) {
             reader.readUpTo(ends, TIMEOUT, positions);
             offsets(partitions, Position.EARLIEST)
-                    .forEach(
-                            (partition, start) ->
-                                    history.write(
-                                            t ->
-                                                    new TransactionEvent.Scanned(
-                                                            t,
-                                                            reader.name(),
-                                                            topics().number(partition),
-                                                            start,
-                                                            positions.getOrDefault(partition, 0L),
-                                                            ends.getOrDefault(partition, 0L))));
+                    .forEach((partition, start) ->
+                            history.write(t ->
+                                    new TransactionEvent.Scanned(
+                                            t,
+                                            reader.name(),
+                                            topics().number(partition),
+                                            start,
+                                            positions.getOrDefault(partition, 0L),
+                                            ends.getOrDefault(partition, 0L))));
         }
         requirePassed(positions, ends);
     }

@@ -88,12 +88,11 @@ public record KafkaQueueClient(ClientProfile profile) implements QueueClient {
             Set<TopicPartition> stored = new HashSet<>();
             try {
                 consumer.commitSync(requestTimeout())
-                        .forEach(
-                                (id, error) -> {
-                                    if (error.isEmpty()) {
-                                        stored.add(new TopicPartition(id.topic(), id.partition()));
-                                    }
-                                });
+                        .forEach((id, error) -> {
+                            if (error.isEmpty()) {
+                                stored.add(new TopicPartition(id.topic(), id.partition()));
+                            }
+                        });
             } catch (KafkaException failure) {
                 return Collections.nCopies(answers.size(), Result.UNKNOWN);
             }

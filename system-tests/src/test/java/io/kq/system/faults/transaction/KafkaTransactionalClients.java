@@ -131,11 +131,10 @@ public record KafkaTransactionalClients(boolean classic, ClientProfile profile)
     }
 
     private static void run(Runnable request) {
-        call(
-                () -> {
-                    request.run();
-                    return true;
-                });
+        call(() -> {
+            request.run();
+            return true;
+        });
     }
 
     private static org.apache.kafka.common.TopicPartition kafka(TopicPartition partition) {

@@ -61,10 +61,9 @@ record LogRows(TransactionWorkload workload) {
                     .stream()
                     .map(DeletionOutcome::refusal)
                     .flatMap(Optional::stream)
-                    .forEach(
-                            error -> {
-                                throw error;
-                            });
+                    .forEach(error -> {
+                        throw error;
+                    });
             return endBeyond(first, probes);
         }
     }

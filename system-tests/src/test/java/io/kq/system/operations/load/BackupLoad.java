@@ -91,29 +91,18 @@ public final class BackupLoad implements Companion {
     public Map<String, Verdict> check() throws IOException {
         Findings findings = new Findings();
         Map<TransactionMarker, Map<TopicIdPartition, Long>> commits = commits();
-        points.forEach(
-                (point, ends) ->
-                        commits.forEach(
-                                (marker, offsets) -> {
-                                    long sides =
-                                            offsets.entrySet().stream()
-                                                    .map(
-                                                            at ->
-                                                                    at.getValue()
-                                                                            < ends.getOrDefault(
-                                                                                    at.getKey(),
-                                                                                    0L))
-                                                    .distinct()
-                                                    .count();
-                                    if (sides > 1) {
-                                        findings.violation(
-                                                "T3",
-                                                "%s has a part of %s at %s",
-                                                point,
-                                                marker,
-                                                offsets);
-                                    }
-                                }));
+        points.forEach((point, ends) ->
+                commits.forEach((marker, offsets) -> {
+                    long sides =
+                            offsets.entrySet().stream()
+                                    .map(at -> at.getValue() < ends.getOrDefault(at.getKey(), 0L))
+                                    .distinct()
+                                    .count();
+                    if (sides > 1) {
+                        findings.violation(
+                                "T3", "%s has a part of %s at %s", point, marker, offsets);
+                    }
+                }));
         return Map.of(
                 "backup",
                 Verdict.of(
@@ -140,13 +129,9 @@ public final class BackupLoad implements Companion {
                                     bytes.length - FooterCodec.sizeOf(bytes, bytes.length)))) {
                 TransactionMarker.read(batch.toContiguous())
                         .filter(TransactionMarker::commit)
-                        .ifPresent(
-                                marker ->
-                                        commits.computeIfAbsent(marker, first -> new HashMap<>())
-                                                .merge(
-                                                        partition,
-                                                        batch.header().baseOffset(),
-                                                        Math::min));
+                        .ifPresent(marker ->
+                                commits.computeIfAbsent(marker, first -> new HashMap<>())
+                                        .merge(partition, batch.header().baseOffset(), Math::min));
             }
         }
         return commits;

@@ -36,9 +36,8 @@ public final class DeniedLoad implements Companion {
 
     @Override
     public void start() {
-        nodes.forEach(
-                (node, admin) ->
-                        repeater.every(Duration.ofSeconds(1), "stranger", () -> ask(node, admin)));
+        nodes.forEach((node, admin) ->
+                repeater.every(Duration.ofSeconds(1), "stranger", () -> ask(node, admin)));
     }
 
     private void ask(String node, KqAdmin admin) {
@@ -67,10 +66,8 @@ public final class DeniedLoad implements Companion {
     @Override
     public Map<String, Verdict> check() {
         Findings findings = new Findings();
-        serving.forEach(
-                node ->
-                        findings.violation(
-                                "V3", "%s described %s to a user without ACLs", node, topic));
+        serving.forEach(node ->
+                findings.violation("V3", "%s described %s to a user without ACLs", node, topic));
         return Map.of(
                 "acls", Verdict.of(findings, List.of(), "a user without ACLs asked every node"));
     }

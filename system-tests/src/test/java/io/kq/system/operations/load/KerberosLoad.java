@@ -186,10 +186,8 @@ public final class KerberosLoad implements Companion {
     @Override
     public Map<String, Verdict> check() {
         for (Writer writer : writers) {
-            writer.failure.ifPresent(
-                    failure ->
-                            findings.violation(
-                                    "V4", "a write over %s failed: %s", writer.name, failure));
+            writer.failure.ifPresent(failure ->
+                    findings.violation("V4", "a write over %s failed: %s", writer.name, failure));
         }
         long writes = writers.stream().mapToLong(writer -> writer.acknowledged.get()).sum();
         return Map.of("kerberos", Verdict.of(findings, List.of(), writes + " writes with tickets"));

@@ -44,11 +44,9 @@ public final class ProgressWatch implements Companion {
     public ProgressWatch(List<String> addresses, ClientProfile profile) {
         nodes =
                 addresses.stream()
-                        .map(
-                                node ->
-                                        KqAdmin.open(
-                                                profile.client(
-                                                        List.of(node), "health", HEALTH_TIMEOUT)))
+                        .map(node ->
+                                KqAdmin.open(
+                                        profile.client(List.of(node), "health", HEALTH_TIMEOUT)))
                         .toList();
     }
 
@@ -76,15 +74,13 @@ public final class ProgressWatch implements Companion {
                 .thenApply(Optional::of)
                 .exceptionally(error -> Optional.empty())
                 .join()
-                .ifPresent(
-                        report -> {
-                            List<String> problems = problems(report);
-                            if (!problems.equals(lastProblems.put(node, problems))
-                                    && problems.isEmpty()) {
-                                polls.forEach(Runnable::run);
-                            }
-                            onHealth(asked, problems);
-                        });
+                .ifPresent(report -> {
+                    List<String> problems = problems(report);
+                    if (!problems.equals(lastProblems.put(node, problems)) && problems.isEmpty()) {
+                        polls.forEach(Runnable::run);
+                    }
+                    onHealth(asked, problems);
+                });
     }
 
     private static List<String> problems(HealthReport report) {
@@ -119,10 +115,8 @@ public final class ProgressWatch implements Companion {
     @Override
     public Map<String, Long> counters() {
         Map<String, Long> all = new HashMap<>();
-        workloads.forEach(
-                (workload, counters) ->
-                        counters.get()
-                                .forEach((name, value) -> all.put(workload + " " + name, value)));
+        workloads.forEach((workload, counters) ->
+                counters.get().forEach((name, value) -> all.put(workload + " " + name, value)));
         return all;
     }
 

@@ -120,16 +120,15 @@ public final class SchemaLoad implements Companion {
     public void finish() {
         resting = true;
         repeater.finish();
-        registered.forEach(
-                (id, tag) -> {
-                    String text =
-                            admin.schemas()
-                                    .schema(id)
-                                    .thenApply(SchemaDefinition::text)
-                                    .exceptionally(Throwable::toString)
-                                    .join();
-                    require(text.contains(tag), "V1", id, "was " + tag + ", and is now " + text);
-                });
+        registered.forEach((id, tag) -> {
+            String text =
+                    admin.schemas()
+                            .schema(id)
+                            .thenApply(SchemaDefinition::text)
+                            .exceptionally(Throwable::toString)
+                            .join();
+            require(text.contains(tag), "V1", id, "was " + tag + ", and is now " + text);
+        });
     }
 
     @Override

@@ -46,10 +46,8 @@ public final class TierLoad implements Companion {
     @Override
     public void start() {
         topics.stream()
-                .map(
-                        topic ->
-                                load.admin()
-                                        .alterConfigs(ConfigResource.topic(topic), CONFIGS, false))
+                .map(topic ->
+                        load.admin().alterConfigs(ConfigResource.topic(topic), CONFIGS, false))
                 .toList()
                 .forEach(CompletableFuture::join);
         eventually(
@@ -102,16 +100,12 @@ public final class TierLoad implements Companion {
         load.admin()
                 .listOffsets(starts)
                 .join()
-                .forEach(
-                        (partition, start) -> {
-                            if (start != 0) {
-                                findings.violation(
-                                        "R1",
-                                        "%s starts at %d without a deletion",
-                                        partition,
-                                        start);
-                            }
-                        });
+                .forEach((partition, start) -> {
+                    if (start != 0) {
+                        findings.violation(
+                                "R1", "%s starts at %d without a deletion", partition, start);
+                    }
+                });
     }
 
     @Override

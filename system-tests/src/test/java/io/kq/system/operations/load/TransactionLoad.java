@@ -86,15 +86,14 @@ public final class TransactionLoad implements Companion {
         workload.createTopics();
         workload.start();
         ClientProfile profile = workload.profile();
-        queues.ifPresent(
-                groups ->
-                        groups.start(
-                                Map.of(
-                                        "kafka",
-                                        new KafkaQueueClient(profile),
-                                        "grpc",
-                                        new GrpcQueueClient(profile)),
-                                seed));
+        queues.ifPresent(groups ->
+                groups.start(
+                        Map.of(
+                                "kafka",
+                                new KafkaQueueClient(profile),
+                                "grpc",
+                                new GrpcQueueClient(profile)),
+                        seed));
         awaitRecovery();
     }
 

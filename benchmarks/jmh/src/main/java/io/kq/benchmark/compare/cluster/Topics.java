@@ -330,16 +330,15 @@ public final class Topics {
     void cleanUp() {
         var options = new DeleteTopicsOptions().timeoutMs(REQUEST_TIMEOUT_MILLIS);
         var results = admin.deleteTopics(List.copyOf(existing), options).topicNameValues();
-        results.forEach(
-                (topic, result) -> {
-                    try {
-                        result.toCompletionStage().toCompletableFuture().join();
-                    } catch (CompletionException e) {
-                        if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-                            System.err.println("Failed to delete " + topic + ": " + e.getCause());
-                        }
-                    }
-                });
+        results.forEach((topic, result) -> {
+            try {
+                result.toCompletionStage().toCompletableFuture().join();
+            } catch (CompletionException e) {
+                if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
+                    System.err.println("Failed to delete " + topic + ": " + e.getCause());
+                }
+            }
+        });
     }
 
     /** Waits up to ten seconds for the nodes to remove the files of deleted topics. */
@@ -354,10 +353,8 @@ public final class Topics {
     private boolean hasDeleted(Path directory) {
         try (Stream<Path> files = Files.walk(directory, 2)) {
             return files.map(Path::toString)
-                    .anyMatch(
-                            file ->
-                                    file.endsWith(".deleted")
-                                            || deleted.stream().anyMatch(file::contains));
+                    .anyMatch(file ->
+                            file.endsWith(".deleted") || deleted.stream().anyMatch(file::contains));
         } catch (IOException | UncheckedIOException removedMeanwhile) {
             return true;
         }
@@ -366,17 +363,16 @@ public final class Topics {
     /** {@code alreadyDone} is the error of a retry whose first attempt took effect. */
     private static void change(Callable<?> request, Class<?> alreadyDone)
             throws InterruptedException {
-        call(
-                () -> {
-                    try {
-                        request.call();
-                    } catch (ExecutionException e) {
-                        if (!alreadyDone.isInstance(e.getCause())) {
-                            throw e;
-                        }
-                    }
-                    return true;
-                });
+        call(() -> {
+            try {
+                request.call();
+            } catch (ExecutionException e) {
+                if (!alreadyDone.isInstance(e.getCause())) {
+                    throw e;
+                }
+            }
+            return true;
+        });
     }
 
     private static <T> T call(Callable<T> request) throws InterruptedException {

@@ -70,10 +70,9 @@ public record Report(Path root, List<Row> rows, List<SuiteTable> suites) {
                     Chart.of(oldest.outcomes(rows), stored.firstKey()));
             page.append("![The first table's ratios as a bar chart](" + CHART + ")\n");
         }
-        stored.forEach(
-                (version, results) ->
-                        page.append("\n### Java " + version + "\n\n")
-                                .append(Tables.full(rows, results, "Kafka")));
+        stored.forEach((version, results) ->
+                page.append("\n### Java " + version + "\n\n")
+                        .append(Tables.full(rows, results, "Kafka")));
         Path readme = root.resolve("README.md");
         Path benchmarks = root.resolve("docs/measurements/benchmarks.md");
         embed(page.toString(), benchmarks, "", files);

@@ -41,11 +41,10 @@ public final class Results {
     /** Replaces the file atomically, so that an interrupted run leaves it whole. */
     public void write(Path file) throws IOException {
         List<String> lines = new ArrayList<>();
-        conditions.forEach(
-                (workload, text) -> {
-                    lines.add(HEADER + workload + SEPARATOR + text);
-                    of(workload).forEach(sample -> lines.add(sample.line()));
-                });
+        conditions.forEach((workload, text) -> {
+            lines.add(HEADER + workload + SEPARATOR + text);
+            of(workload).forEach(sample -> lines.add(sample.line()));
+        });
         Path written = Files.write(file.resolveSibling(file.getFileName() + ".new"), lines);
         Files.move(written, file, ATOMIC_MOVE);
     }
@@ -68,16 +67,15 @@ public final class Results {
     /** A copy with the samples of the accepted workloads and contenders. */
     Results filter(BiPredicate<String, Contender> accepted) {
         Results copy = new Results();
-        conditions.forEach(
-                (workload, text) -> {
-                    List<Sample> kept = new ArrayList<>(of(workload));
-                    for (Contender contender : Contender.values()) {
-                        if (!accepted.test(workload, contender)) {
-                            kept.removeIf(sample -> sample.contender() == contender);
-                        }
-                    }
-                    copy.replace(workload, text, kept);
-                });
+        conditions.forEach((workload, text) -> {
+            List<Sample> kept = new ArrayList<>(of(workload));
+            for (Contender contender : Contender.values()) {
+                if (!accepted.test(workload, contender)) {
+                    kept.removeIf(sample -> sample.contender() == contender);
+                }
+            }
+            copy.replace(workload, text, kept);
+        });
         return copy;
     }
 
@@ -92,9 +90,8 @@ public final class Results {
     /** The workloads of each run, by the run's conditions. */
     Map<String, List<String>> runs() {
         Map<String, List<String>> runs = new LinkedHashMap<>();
-        conditions.forEach(
-                (workload, text) ->
-                        runs.computeIfAbsent(text, k -> new ArrayList<>()).add(workload));
+        conditions.forEach((workload, text) ->
+                runs.computeIfAbsent(text, k -> new ArrayList<>()).add(workload));
         return runs;
     }
 
@@ -129,10 +126,9 @@ public final class Results {
     /** Those of the rows that have a sample. */
     List<Outcome> outcomes(List<Row> rows) {
         return rows.stream()
-                .filter(
-                        row ->
-                                of(row.workload()).stream()
-                                        .anyMatch(one -> one.figure().equals(row.figure())))
+                .filter(row ->
+                        of(row.workload()).stream()
+                                .anyMatch(one -> one.figure().equals(row.figure())))
                 .map(row -> new Outcome(row, this))
                 .toList();
     }

@@ -100,18 +100,15 @@ public final class Tables {
     private static String runs(Results results) {
         StringBuilder text = new StringBuilder();
         var runs = results.runs();
-        runs.forEach(
-                (conditions, workloads) -> {
-                    if (runs.size() > 1) {
-                        text.append("- `").append(String.join("`, `", workloads)).append("`: ");
-                    }
-                    double steal = results.highestSteal(workloads);
-                    text.append(conditions)
-                            .append(
-                                    String.format(
-                                            Locale.ROOT, " CPU steal: at most %.1f%%.", steal))
-                            .append('\n');
-                });
+        runs.forEach((conditions, workloads) -> {
+            if (runs.size() > 1) {
+                text.append("- `").append(String.join("`, `", workloads)).append("`: ");
+            }
+            double steal = results.highestSteal(workloads);
+            text.append(conditions)
+                    .append(String.format(Locale.ROOT, " CPU steal: at most %.1f%%.", steal))
+                    .append('\n');
+        });
         return text.toString();
     }
 

@@ -83,10 +83,9 @@ public record Validity(int roundsMin) {
 
     /** The valid samples of the comparable workloads. */
     public Results valid(Results results) {
-        return results.filter(
-                (workload, contender) ->
-                        isComparable(results, workload)
-                                && problems(results, workload, contender).isEmpty());
+        return results.filter((workload, contender) ->
+                isComparable(results, workload)
+                        && problems(results, workload, contender).isEmpty());
     }
 
     /**

@@ -52,14 +52,12 @@ record ClassicMember(
                                                 PAYLOAD_VERSION, subscription)));
         return coordinator
                 .call(request, JOIN_VERSION, new JoinGroupResponseData())
-                .thenCompose(
-                        joined -> {
-                            check(joined.errorCode());
-                            String id = joined.memberId();
-                            return new ClassicMember(
-                                            coordinator, group, topic, id, joined.generationId())
-                                    .sync();
-                        });
+                .thenCompose(joined -> {
+                    check(joined.errorCode());
+                    String id = joined.memberId();
+                    return new ClassicMember(coordinator, group, topic, id, joined.generationId())
+                            .sync();
+                });
     }
 
     private CompletableFuture<Member> sync() {
@@ -100,9 +98,8 @@ record ClassicMember(
                         .setTopics(List.of(offsets));
         return coordinator
                 .call(request, COMMIT_VERSION, new OffsetCommitResponseData())
-                .thenAccept(
-                        response ->
-                                check(response.topics().get(0).partitions().get(0).errorCode()));
+                .thenAccept(response ->
+                        check(response.topics().get(0).partitions().get(0).errorCode()));
     }
 
     @Override

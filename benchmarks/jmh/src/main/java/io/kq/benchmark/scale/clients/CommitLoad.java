@@ -108,11 +108,10 @@ final class CommitLoad {
 
     private void watch(CompletableFuture<Void> response) {
         var unused =
-                response.whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                firstFailure.completeExceptionally(failure);
-                            }
-                        });
+                response.whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        firstFailure.completeExceptionally(failure);
+                    }
+                });
     }
 }

@@ -43,14 +43,13 @@ final class KafkaConnection {
         ChannelFuture connecting = bootstrap.handler(new Framing()).connect();
         CompletableFuture<KafkaConnection> opened = new CompletableFuture<>();
         var unused =
-                connecting.addListener(
-                        done -> {
-                            if (done.isSuccess()) {
-                                opened.complete(new KafkaConnection(connecting.channel()));
-                            } else {
-                                opened.completeExceptionally(done.cause());
-                            }
-                        });
+                connecting.addListener(done -> {
+                    if (done.isSuccess()) {
+                        opened.complete(new KafkaConnection(connecting.channel()));
+                    } else {
+                        opened.completeExceptionally(done.cause());
+                    }
+                });
         return opened;
     }
 
@@ -73,13 +72,12 @@ final class KafkaConnection {
                         header, api.requestHeaderVersion(apiVersion), request, apiVersion);
         CompletableFuture<ByteBuffer> received = new CompletableFuture<>();
         channel.eventLoop().execute(() -> send(frame, received));
-        return received.thenApply(
-                bytes -> {
-                    ByteBufferAccessor input = new ByteBufferAccessor(bytes);
-                    new ResponseHeaderData().read(input, api.responseHeaderVersion(apiVersion));
-                    response.read(input, apiVersion);
-                    return response;
-                });
+        return received.thenApply(bytes -> {
+            ByteBufferAccessor input = new ByteBufferAccessor(bytes);
+            new ResponseHeaderData().read(input, api.responseHeaderVersion(apiVersion));
+            response.read(input, apiVersion);
+            return response;
+        });
     }
 
     void close() {
@@ -90,12 +88,11 @@ final class KafkaConnection {
         pending.add(received);
         var unused =
                 channel.writeAndFlush(Unpooled.wrappedBuffer(frame))
-                        .addListener(
-                                written -> {
-                                    if (!written.isSuccess()) {
-                                        received.completeExceptionally(written.cause());
-                                    }
-                                });
+                        .addListener(written -> {
+                            if (!written.isSuccess()) {
+                                received.completeExceptionally(written.cause());
+                            }
+                        });
     }
 
     private static final class Framing extends ChannelInitializer<Channel> {

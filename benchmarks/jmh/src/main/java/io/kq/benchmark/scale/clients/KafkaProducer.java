@@ -31,10 +31,8 @@ record KafkaProducer(KafkaConnection connection, String topic) implements Produc
         return connection
                 .call(request, PRODUCE_VERSION, new ProduceResponseData())
                 .thenApply(response -> response.responses().iterator().next())
-                .thenAccept(
-                        result ->
-                                KafkaConnection.check(
-                                        result.partitionResponses().get(0).errorCode()));
+                .thenAccept(result ->
+                        KafkaConnection.check(result.partitionResponses().get(0).errorCode()));
     }
 
     @Override

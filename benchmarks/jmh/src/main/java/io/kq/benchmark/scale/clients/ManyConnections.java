@@ -107,10 +107,8 @@ public final class ManyConnections {
                         producers.size(),
                         size,
                         i ->
-                                open().thenCompose(
-                                                opened ->
-                                                        opened.send(value)
-                                                                .thenApply(sent -> opened)));
+                                open().thenCompose(opened ->
+                                        opened.send(value).thenApply(sent -> opened)));
         producers.addAll(added);
         acknowledged += added.size();
     }

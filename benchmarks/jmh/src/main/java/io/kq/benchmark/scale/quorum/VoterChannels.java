@@ -17,11 +17,9 @@ final class VoterChannels implements NodeChannels, AutoCloseable {
     VoterChannels(List<Voter> voters, EventLoopGroup sockets) {
         this.channels =
                 voters.stream()
-                        .map(
-                                voter ->
-                                        TunedTransport.channel(
-                                                        Voter.HOST, voter.nodePort(), sockets)
-                                                .build())
+                        .map(voter ->
+                                TunedTransport.channel(Voter.HOST, voter.nodePort(), sockets)
+                                        .build())
                         .toList();
     }
 

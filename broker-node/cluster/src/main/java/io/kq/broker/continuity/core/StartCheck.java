@@ -141,7 +141,8 @@ public final class StartCheck {
         List<VoterStatus> willing = new ArrayList<>(round.rolledBackPeers());
         willing.removeIf(peer -> !peer.allowsRollback());
         willing.add(round.self);
-        willing.sort(Comparator.comparingLong(round::lostMarks).thenComparingInt(VoterStatus::nodeId));
+        willing.sort(
+                Comparator.comparingLong(round::lostMarks).thenComparingInt(VoterStatus::nodeId));
         return willing.size() >= needed
                 && willing.indexOf(round.self) < needed
                 && (round.absent().isEmpty() || round.isQuietFor(OVERRIDE_GRACE));

@@ -70,13 +70,11 @@ final class AccessTranslation {
         file.find(SUPER_USERS).ifPresent(this::superUsers);
         // To Kafka, any other word is false.
         file.find(ALLOW_EVERYONE)
-                .ifPresent(
-                        line ->
-                                draft.set(
-                                        line,
-                                        ALLOW_EVERYONE,
-                                        String.valueOf(
-                                                Boolean.parseBoolean(KafkaFile.value(line)))));
+                .ifPresent(line ->
+                        draft.set(
+                                line,
+                                ALLOW_EVERYONE,
+                                String.valueOf(Boolean.parseBoolean(KafkaFile.value(line)))));
         for (String key : List.of("max.connections", "max.connections.per.ip")) {
             file.find(key)
                     .filter(line -> number(line, 0) == Integer.MAX_VALUE)

@@ -129,11 +129,10 @@ final class Draft {
 
     Optional<Equivalent> of(String key) {
         return Optional.ofNullable(byLine.get(key))
-                .map(
-                        entry ->
-                                new Equivalent(
-                                        List.copyOf(entry.settings()),
-                                        List.copyOf(entry.notes()),
-                                        List.copyOf(entry.problems())));
+                .map(entry ->
+                        new Equivalent(
+                                List.copyOf(entry.settings()),
+                                List.copyOf(entry.notes()),
+                                List.copyOf(entry.problems())));
     }
 }

@@ -1,8 +1,8 @@
 package io.kq.broker.config.translation;
 
 import io.kq.broker.config.translation.KafkaListener.Protocol;
-import java.util.Collections;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -135,10 +135,8 @@ final class ImageLines {
         KafkaFile file = file();
         if (new KafkaListeners(file)
                 .clients().stream()
-                        .anyMatch(
-                                one ->
-                                        one.hasTls()
-                                                && file.find(one, "ssl.client.auth").isEmpty())) {
+                        .anyMatch(one ->
+                                one.hasTls() && file.find(one, "ssl.client.auth").isEmpty())) {
             refuse(
                     leftover,
                     "it is for Bitnami's image, which requires client certificates by default. Set"
@@ -153,27 +151,25 @@ final class ImageLines {
                                 .toList());
         settings.stream()
                 .filter(line -> !file.value(line.key()).equals(KafkaFile.value(line)))
-                .forEach(
-                        line ->
-                                ignore(
-                                        line,
-                                        "a broker with its own file ("
-                                                + sign.place()
-                                                + ") reads no variables. To apply this one, set "
-                                                + line.key()
-                                                + " there"));
+                .forEach(line ->
+                        ignore(
+                                line,
+                                "a broker with its own file ("
+                                        + sign.place()
+                                        + ") reads no variables. To apply this one, set "
+                                        + line.key()
+                                        + " there"));
     }
 
     private void requireMembership(List<Property> variables) {
         if (QuorumTranslation.membershipLines(file()).isEmpty()) {
             variables.stream()
                     .filter(variable -> MEMBERSHIP.matcher(variable.key()).matches())
-                    .forEach(
-                            empty ->
-                                    refuse(
-                                            empty,
-                                            "it is empty, so each node would form a cluster of its"
-                                                    + " own"));
+                    .forEach(empty ->
+                            refuse(
+                                    empty,
+                                    "it is empty, so each node would form a cluster of its"
+                                            + " own"));
         }
     }
 

@@ -220,12 +220,11 @@ final class ImageSecrets {
             sources.forEach((users, line) -> usersBySource.put(line, users));
         } else {
             sources.values()
-                    .forEach(
-                            line ->
-                                    lines.refuse(
-                                            line,
-                                            "the listeners have different users, and kq has one set"
-                                                    + " for all"));
+                    .forEach(line ->
+                            lines.refuse(
+                                    line,
+                                    "the listeners have different users, and kq has one set"
+                                            + " for all"));
         }
     }
 

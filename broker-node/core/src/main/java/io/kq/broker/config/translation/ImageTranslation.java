@@ -74,20 +74,16 @@ public final class ImageTranslation {
         KafkaFile file = lines.file();
         if (file.find("listeners").isEmpty()) {
             file.find("advertised.listeners")
-                    .ifPresent(
-                            line ->
-                                    lines.put(
-                                            line,
-                                            "listeners",
-                                            line.value().replaceAll("://[^,]*:", "://:")));
+                    .ifPresent(line ->
+                            lines.put(
+                                    line,
+                                    "listeners",
+                                    line.value().replaceAll("://[^,]*:", "://:")));
         }
         // With a security setting, an open listener is more likely a mistake.
         if (file.lines().stream()
-                .noneMatch(
-                        line ->
-                                line.key()
-                                        .matches(
-                                                "(ssl|sasl|tls|auth|client|listener\\.name)\\..*"))) {
+                .noneMatch(line ->
+                        line.key().matches("(ssl|sasl|tls|auth|client|listener\\.name)\\..*"))) {
             lines.putDefault("listeners", "PLAINTEXT://:9092");
         }
         return lines;
@@ -178,16 +174,14 @@ public final class ImageTranslation {
                             + " listeners and their security, starting with KQ_CONF_LISTENERS");
         }
         settings.values().stream()
-                .filter(
-                        secret ->
-                                KafkaFile.hasReference(secret.value())
-                                        && !secret.place().startsWith("KQ_CONF_"))
-                .forEach(
-                        secret ->
-                                problems.add(
-                                        secret.place()
-                                                + ": kq has no config providers; write the value"
-                                                + " itself"));
+                .filter(secret ->
+                        KafkaFile.hasReference(secret.value())
+                                && !secret.place().startsWith("KQ_CONF_"))
+                .forEach(secret ->
+                        problems.add(
+                                secret.place()
+                                        + ": kq has no config providers; write the value"
+                                        + " itself"));
     }
 
     private String value(String key) {

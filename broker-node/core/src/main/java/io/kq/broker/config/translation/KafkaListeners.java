@@ -75,15 +75,11 @@ final class KafkaListeners {
     /** The listeners that serve clients, without those whose protocol is unknown. */
     List<KafkaListener> clients() {
         return names.entrySet().stream()
-                .flatMap(
-                        name ->
-                                protocol(name.getKey()).stream()
-                                        .map(
-                                                protocol ->
-                                                        new KafkaListener(
-                                                                name.getKey(),
-                                                                name.getValue(),
-                                                                protocol)))
+                .flatMap(name ->
+                        protocol(name.getKey()).stream()
+                                .map(protocol ->
+                                        new KafkaListener(
+                                                name.getKey(), name.getValue(), protocol)))
                 .toList();
     }
 
@@ -93,10 +89,9 @@ final class KafkaListeners {
                     Endpoints.protocols(file.value(PROTOCOL_MAP)).get(kafkaName));
         }
         return Endpoints.protocolNamed(kafkaName)
-                .or(
-                        () ->
-                                Optional.of(Protocol.PLAINTEXT)
-                                        .filter(plaintext -> controllers.contains(kafkaName)));
+                .or(() ->
+                        Optional.of(Protocol.PLAINTEXT)
+                                .filter(plaintext -> controllers.contains(kafkaName)));
     }
 
     /** Kafka's name of the inter-broker listener, or else of the first that serves clients. */

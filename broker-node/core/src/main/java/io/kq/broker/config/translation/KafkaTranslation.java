@@ -2,8 +2,8 @@ package io.kq.broker.config.translation;
 
 import io.kq.runtime.text.PropertiesFile;
 import io.kq.runtime.text.Property;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,11 +105,10 @@ public final class KafkaTranslation {
     private boolean hasKafkasListeners() {
         return file.find("listeners")
                 .map(line -> line.value().contains("://") || KafkaFile.hasReference(line.value()))
-                .orElseGet(
-                        () ->
-                                file.lines().stream()
-                                        .map(Property::key)
-                                        .noneMatch(OF_NODE_LISTENERS.asMatchPredicate()));
+                .orElseGet(() ->
+                        file.lines().stream()
+                                .map(Property::key)
+                                .noneMatch(OF_NODE_LISTENERS.asMatchPredicate()));
     }
 
     /** Whether a default in its place could admit other clients or lose records. */

@@ -40,12 +40,11 @@ final class KerberosTranslation {
         for (KafkaListener listener : listeners) {
             file.findOwn(listener, MECHANISM, SaslTranslation.HANDLER)
                     .filter(handler -> !KafkaFile.value(handler).isEmpty())
-                    .ifPresent(
-                            handler ->
-                                    draft.refuse(
-                                            handler,
-                                            "kq loads no plug-ins, and would admit every principal"
-                                                    + " that the name rules map"));
+                    .ifPresent(handler ->
+                            draft.refuse(
+                                    handler,
+                                    "kq loads no plug-ins, and would admit every principal"
+                                            + " that the name rules map"));
             copy(listener, SERVICE);
             rules(listener);
             if (file.find(listener, KEYTAB).isPresent()) {

@@ -78,10 +78,8 @@ final class ListenerTranslation {
                 listeners.bound().containsKey("CONTROLLER")
                         || listeners.bound().values().stream()
                                 .map(address -> ":" + address.port())
-                                .anyMatch(
-                                        port ->
-                                                voters.stream()
-                                                        .anyMatch(one -> one.endsWith(port)));
+                                .anyMatch(port ->
+                                        voters.stream().anyMatch(one -> one.endsWith(port)));
         if (hasQuorumListener
                 && file.value("process.roles").toLowerCase(Locale.ROOT).contains("controller")) {
             draft.refuse(names, "it names none of the listeners, so all would serve clients");
@@ -186,12 +184,11 @@ final class ListenerTranslation {
                                 .filter(line -> OF_SECURED_LISTENER.matcher(line.key()).matches())
                                 .findFirst()
                         : file.find(PROTOCOL_MAP).or(() -> file.find("host.name"));
-        sign.ifPresent(
-                line ->
-                        draft.refuse(
-                                line,
-                                "the file does not set listeners, so nothing shows which listener"
-                                        + " this secures. Add the value that Kafka runs with"));
+        sign.ifPresent(line ->
+                draft.refuse(
+                        line,
+                        "the file does not set listeners, so nothing shows which listener"
+                                + " this secures. Add the value that Kafka runs with"));
     }
 
     private void advertised(Property line) {
@@ -211,15 +208,14 @@ final class ListenerTranslation {
 
     private void clients(Property line, String prefix, Map<String, Address> addresses) {
         List<String> named = new ArrayList<>();
-        addresses.forEach(
-                (kafkaName, address) -> {
-                    String name = listeners.clientNames().get(kafkaName);
-                    if (listeners.main().equals(Optional.of(kafkaName))) {
-                        draft.set(line, prefix + "listeners", address.toString());
-                    } else if (name != null) {
-                        named.add(name + "://" + address);
-                    }
-                });
+        addresses.forEach((kafkaName, address) -> {
+            String name = listeners.clientNames().get(kafkaName);
+            if (listeners.main().equals(Optional.of(kafkaName))) {
+                draft.set(line, prefix + "listeners", address.toString());
+            } else if (name != null) {
+                named.add(name + "://" + address);
+            }
+        });
         if (!named.isEmpty()) {
             draft.set(line, prefix + "named.listeners", String.join(",", named));
         }

@@ -91,16 +91,13 @@ final class OAuthTranslation {
         handler.ifPresent(line -> requireOneOf(HANDLERS, line));
         find(listener, VALIDATOR).ifPresent(line -> requireOneOf(VALIDATORS, line));
         file.findOwn(listener, MECHANISM, JAAS)
-                .filter(
-                        line ->
-                                line.value().contains("ssl.")
-                                        && file.find("auth.jwks.ca").isEmpty())
-                .ifPresent(
-                        line ->
-                                draft.refuse(
-                                        line,
-                                        "it has TLS options for the identity provider, and a node"
-                                                + " trusts the JVM's CAs. Set auth.jwks.ca"));
+                .filter(line ->
+                        line.value().contains("ssl.") && file.find("auth.jwks.ca").isEmpty())
+                .ifPresent(line ->
+                        draft.refuse(
+                                line,
+                                "it has TLS options for the identity provider, and a node"
+                                        + " trusts the JVM's CAs. Set auth.jwks.ca"));
     }
 
     private void requireOneOf(Set<String> classNames, Property line) {
@@ -133,14 +130,12 @@ final class OAuthTranslation {
 
     private void atLeast(KafkaListener listener, String key, long nodes, String behaviour) {
         find(listener, key)
-                .ifPresent(
-                        line -> {
-                            if (KafkaFile.number(KafkaFile.value(line)).orElse(0L) < nodes) {
-                                draft.refuse(
-                                        line, "it is stricter than a node, which " + behaviour);
-                            } else {
-                                draft.note(line, "a node " + behaviour);
-                            }
-                        });
+                .ifPresent(line -> {
+                    if (KafkaFile.number(KafkaFile.value(line)).orElse(0L) < nodes) {
+                        draft.refuse(line, "it is stricter than a node, which " + behaviour);
+                    } else {
+                        draft.note(line, "a node " + behaviour);
+                    }
+                });
     }
 }

@@ -25,11 +25,10 @@ final class PlainUsers {
         modules.stream()
                 .flatMap(options -> options.entrySet().stream())
                 .filter(option -> option.getKey().startsWith(PREFIX))
-                .forEach(
-                        option ->
-                                users.putIfAbsent(
-                                        option.getKey().substring(PREFIX.length()),
-                                        String.valueOf(option.getValue())));
+                .forEach(option ->
+                        users.putIfAbsent(
+                                option.getKey().substring(PREFIX.length()),
+                                String.valueOf(option.getValue())));
         return users;
     }
 

@@ -126,11 +126,10 @@ final class QuorumTranslation {
 
     private Optional<Property> lineOfSeveralNodes() {
         return file.lines().stream()
-                .filter(
-                        line ->
-                                REPLICA_COUNTS.contains(line.key())
-                                        ? exceedsOne(line.key())
-                                        : listsVoters(line))
+                .filter(line ->
+                        REPLICA_COUNTS.contains(line.key())
+                                ? exceedsOne(line.key())
+                                : listsVoters(line))
                 .findFirst();
     }
 
@@ -194,12 +193,9 @@ final class QuorumTranslation {
         return membershipLines(file).stream()
                 .findFirst()
                 .filter(line -> line.key().equals(ZOOKEEPER))
-                .map(
-                        line ->
-                                new ZooKeeperBroker(
-                                        line,
-                                        brokerId(file).equals(FIRST_CONTAINER),
-                                        identity(file)));
+                .map(line ->
+                        new ZooKeeperBroker(
+                                line, brokerId(file).equals(FIRST_CONTAINER), identity(file)));
     }
 
     /** ZooKeeper would generate a missing id, so then only the address tells brokers apart. */

@@ -64,12 +64,11 @@ final class RemoteTranslation {
                 .ifPresent(line -> set(line, "remote.storage.read.threads"));
         ofPlugin("encryption.enabled")
                 .filter(RemoteTranslation::isTrue)
-                .ifPresent(
-                        line ->
-                                draft.refuse(
-                                        line,
-                                        "kq does not encrypt objects. Turn on the bucket's"
-                                                + " default encryption"));
+                .ifPresent(line ->
+                        draft.refuse(
+                                line,
+                                "kq does not encrypt objects. Turn on the bucket's"
+                                        + " default encryption"));
     }
 
     private void url(Property bucket) {

@@ -31,10 +31,8 @@ final class ReplicationVariables {
         for (String key : KEYS) {
             boolean isOverridden =
                     variables.stream()
-                            .anyMatch(
-                                    one ->
-                                            one.key().equals(ownName(key))
-                                                    && !one.value().isBlank());
+                            .anyMatch(one ->
+                                    one.key().equals(ownName(key)) && !one.value().isBlank());
             boolean isRefused =
                     lines.file().find(KafkaTranslation.UNRESOLVED_PREFIX + key).isPresent();
             if (!isOverridden && !isRefused) {

@@ -103,13 +103,8 @@ final class VariableFamilies {
         }
         prefixed.values().stream()
                 .filter(line -> !plain.containsKey(line.key()))
-                .forEach(
-                        line ->
-                                addSingle(
-                                        line,
-                                        image == Image.BITNAMI,
-                                        ImageVariables.PREFIX,
-                                        lines));
+                .forEach(line ->
+                        addSingle(line, image == Image.BITNAMI, ImageVariables.PREFIX, lines));
     }
 
     private void addSingle(Property line, boolean isRead, String otherPrefix, ImageLines lines) {

@@ -89,15 +89,12 @@ final class AutoCreation {
             start(context.withTimeout(TIMEOUT), started);
         }
         return Batches.all(List.copyOf(awaited.values()))
-                .thenApply(
-                        done -> {
-                            Map<String, RejectedException> errors = new HashMap<>();
-                            awaited.forEach(
-                                    (name, result) ->
-                                            result.join()
-                                                    .ifPresent(error -> errors.put(name, error)));
-                            return errors;
-                        });
+                .thenApply(done -> {
+                    Map<String, RejectedException> errors = new HashMap<>();
+                    awaited.forEach((name, result) ->
+                            result.join().ifPresent(error -> errors.put(name, error)));
+                    return errors;
+                });
     }
 
     /**
@@ -144,19 +141,16 @@ final class AutoCreation {
         List<String> names = started.stream().map(CreateTopic::name).toList();
         List<TopicCreator.Request> requests =
                 started.stream()
-                        .map(
-                                operation ->
-                                        new TopicCreator.Request(changes.newRequestId(), operation))
+                        .map(operation ->
+                                new TopicCreator.Request(changes.newRequestId(), operation))
                         .toList();
         CompletableFuture<Outcome<Applied<List<Outcome<CreationSummary>>>>> batch =
-                Outcome.capture(
-                        () ->
-                                creator.createAll(context, requests)
-                                        .thenCompose(
-                                                applied ->
-                                                        propagation
-                                                                .await(context, names)
-                                                                .thenApply(done -> applied)));
+                Outcome.capture(() ->
+                        creator.createAll(context, requests)
+                                .thenCompose(applied ->
+                                        propagation
+                                                .await(context, names)
+                                                .thenApply(done -> applied)));
         for (int i = 0; i < names.size(); i++) {
             int position = i;
             String name = names.get(i);
@@ -166,16 +160,15 @@ final class AutoCreation {
 
     private void finish(String name, CompletableFuture<Optional<RejectedException>> result) {
         var _ =
-                result.whenComplete(
-                        (error, bug) -> {
-                            CompletableFuture<Optional<RejectedException>> waiters =
-                                    Objects.requireNonNull(pending.remove(name));
-                            if (bug == null) {
-                                waiters.complete(error);
-                            } else {
-                                waiters.completeExceptionally(bug);
-                            }
-                        });
+                result.whenComplete((error, bug) -> {
+                    CompletableFuture<Optional<RejectedException>> waiters =
+                            Objects.requireNonNull(pending.remove(name));
+                    if (bug == null) {
+                        waiters.complete(error);
+                    } else {
+                        waiters.completeExceptionally(bug);
+                    }
+                });
     }
 
     private static Optional<RejectedException> error(
@@ -189,12 +182,11 @@ final class AutoCreation {
                         .error()
                         // Clients do not expect QUOTA_EXCEEDED from a lookup, but they retry
                         // NO_LEADER.
-                        .map(
-                                error ->
-                                        error.code() == ErrorCode.QUOTA_EXCEEDED
-                                                ? new RejectedException(
-                                                        ErrorCode.NO_LEADER, error.getMessage())
-                                                : error);
+                        .map(error ->
+                                error.code() == ErrorCode.QUOTA_EXCEEDED
+                                        ? new RejectedException(
+                                                ErrorCode.NO_LEADER, error.getMessage())
+                                        : error);
     }
 
     private static RejectedException inProgress(String name) {

@@ -59,18 +59,15 @@ record BackupOptOut(MetadataSource metadata, TopicCatalog catalog, LeaderOffsets
                 .filter(copy -> !copy.getValue().isEmpty())
                 .forEach(copy -> unconfirmed.put(copy.getKey(), copy.getValue().endOffset()));
         return ends.of(List.copyOf(unconfirmed.keySet()), image)
-                .thenAccept(
-                        found -> {
-                            unconfirmed
-                                    .entrySet()
-                                    .removeIf(
-                                            copy ->
-                                                    found.getOrDefault(copy.getKey(), -1L)
-                                                            >= copy.getValue());
-                            if (!unconfirmed.isEmpty()) {
-                                throw onlyCopyError(context, unconfirmed.keySet(), image);
-                            }
-                        });
+                .thenAccept(found -> {
+                    unconfirmed
+                            .entrySet()
+                            .removeIf(copy ->
+                                    found.getOrDefault(copy.getKey(), -1L) >= copy.getValue());
+                    if (!unconfirmed.isEmpty()) {
+                        throw onlyCopyError(context, unconfirmed.keySet(), image);
+                    }
+                });
     }
 
     private static RejectedException onlyCopyError(
@@ -83,11 +80,8 @@ record BackupOptOut(MetadataSource metadata, TopicCatalog catalog, LeaderOffsets
                         "remote.backup.enable=false could delete the only copy of "
                                 + partitions.size()
                                 + " partition(s) that are offline or still downloading"
-                                + example.map(
-                                                topic ->
-                                                        ", for example in topic '"
-                                                                + topic.name()
-                                                                + "'")
+                                + example.map(topic ->
+                                                ", for example in topic '" + topic.name() + "'")
                                         .orElse("")
                                 + ". Wait until they are available, or delete their topics.")
                 .with("name", TierMode.BACKUP_SETTING);

@@ -52,11 +52,8 @@ public final class BalanceAdmin {
                         voter -> balancer.describe(movesMax),
                         new ControllerRequest.DescribeBalance(movesMax),
                         status -> image -> true)
-                .thenApply(
-                        status ->
-                                showing(
-                                        status,
-                                        topic -> context.mayDescribe(Resource.topic(topic))));
+                .thenApply(status ->
+                        showing(status, topic -> context.mayDescribe(Resource.topic(topic))));
     }
 
     /**

@@ -107,23 +107,20 @@ public final class ClusterAdmin {
     private CompletableFuture<MetadataUpgrade> upgrade(MetadataQuorum voter, boolean validateOnly) {
         MetadataImage image = voter.image();
         return supportedVersions(image)
-                .thenCompose(
-                        readers ->
-                                (validateOnly
-                                                ? completedFuture(
-                                                        ClusterDecisions.upgraded(readers, image))
-                                                : raise(readers, voter))
-                                        .thenApply(after -> result(image, readers, after)));
+                .thenCompose(readers ->
+                        (validateOnly
+                                        ? completedFuture(ClusterDecisions.upgraded(readers, image))
+                                        : raise(readers, voter))
+                                .thenApply(after -> result(image, readers, after)));
     }
 
     private static CompletableFuture<Integer> raise(
             Map<Integer, Reader> readers, MetadataQuorum voter) {
         return voter.submit(Optional.empty(), new UpgradeMetadata(readers))
-                .thenApply(
-                        version -> {
-                            LOG.info("Upgraded metadata version={}", version);
-                            return version;
-                        });
+                .thenApply(version -> {
+                    LOG.info("Upgraded metadata version={}", version);
+                    return version;
+                });
     }
 
     /**
@@ -145,13 +142,12 @@ public final class ClusterAdmin {
     private static MetadataUpgrade result(
             MetadataImage image, Map<Integer, Reader> readers, int after) {
         List<MetadataUpgrade.NodeSupport> nodes = new ArrayList<>();
-        readers.forEach(
-                (id, reader) ->
-                        nodes.add(
-                                new MetadataUpgrade.NodeSupport(
-                                        id,
-                                        image.broker(id).orElseThrow().version(),
-                                        reader.versionMax())));
+        readers.forEach((id, reader) ->
+                nodes.add(
+                        new MetadataUpgrade.NodeSupport(
+                                id,
+                                image.broker(id).orElseThrow().version(),
+                                reader.versionMax())));
         return new MetadataUpgrade(image.cluster().metadataVersion(), after, nodes);
     }
 }

@@ -170,16 +170,15 @@ public final class ConfigAdmin {
                     ErrorCode.UNREACHABLE, "broker " + brokerId + " is unreachable");
         }
         return brokers.describeConfigs(brokerId, context.timeLeft(BROKER_TIMEOUT), context)
-                .exceptionallyCompose(
-                        failure ->
-                                failedFuture(
-                                        Retries.rejection(failure)
-                                                        .filter(ConfigAdmin::isUnresponsive)
-                                                        .isPresent()
-                                                ? new RejectedException(
-                                                        ErrorCode.DEADLINE_EXCEEDED,
-                                                        "Broker " + brokerId + " does not answer.")
-                                                : failure));
+                .exceptionallyCompose(failure ->
+                        failedFuture(
+                                Retries.rejection(failure)
+                                                .filter(ConfigAdmin::isUnresponsive)
+                                                .isPresent()
+                                        ? new RejectedException(
+                                                ErrorCode.DEADLINE_EXCEEDED,
+                                                "Broker " + brokerId + " does not answer.")
+                                        : failure));
     }
 
     private static boolean isUnresponsive(RejectedException error) {
@@ -268,13 +267,12 @@ public final class ConfigAdmin {
                         .map(ConfigKey::name)
                         .collect(Collectors.toSet());
         return edits.stream()
-                .map(
-                        edit ->
-                                settings.contains(TopicDefaultKeys.canonical(edit.name()))
-                                                || TopicConfig.of(edit.name()).isPresent()
-                                                || GroupConfig.of(edit.name()).isPresent()
-                                        ? edit
-                                        : new ConfigEdit(edit.name(), edit.kind(), "[hidden]"))
+                .map(edit ->
+                        settings.contains(TopicDefaultKeys.canonical(edit.name()))
+                                        || TopicConfig.of(edit.name()).isPresent()
+                                        || GroupConfig.of(edit.name()).isPresent()
+                                ? edit
+                                : new ConfigEdit(edit.name(), edit.kind(), "[hidden]"))
                 .toList();
     }
 
@@ -291,21 +289,16 @@ public final class ConfigAdmin {
                         ? catalog.fromController(context, topic, MetadataChanges.TIMEOUT)
                                 .thenApply(found -> describe(found, metadata.image()))
                         : completedFuture(List.of());
-        return current.thenCompose(
-                configs -> {
-                    Map<String, Optional<String>> values =
-                            values(edits, name -> topicList(name, configs));
-                    requireOrderedLags(topic, values);
-                    return optOut.checkTopic(context, topic, present(values))
-                            .thenCompose(safe -> jobs.translate(context, topic, values))
-                            .thenApply(all -> new AlterTopicConfigs(topic, all, validateOnly))
-                            .thenCompose(change -> changes.submit(context, requestId, change))
-                            .thenApply(
-                                    applied ->
-                                            new Applied<>(
-                                                    topicWarnings(topic, values),
-                                                    applied.version()));
-                });
+        return current.thenCompose(configs -> {
+            Map<String, Optional<String>> values = values(edits, name -> topicList(name, configs));
+            requireOrderedLags(topic, values);
+            return optOut.checkTopic(context, topic, present(values))
+                    .thenCompose(safe -> jobs.translate(context, topic, values))
+                    .thenApply(all -> new AlterTopicConfigs(topic, all, validateOnly))
+                    .thenCompose(change -> changes.submit(context, requestId, change))
+                    .thenApply(applied ->
+                            new Applied<>(topicWarnings(topic, values), applied.version()));
+        });
     }
 
     private void requireOrderedLags(String name, Map<String, Optional<String>> values) {
@@ -313,10 +306,8 @@ public final class ConfigAdmin {
                 metadata.image()
                         .topic(name)
                         .filter(topic -> !topic.internal())
-                        .flatMap(
-                                topic ->
-                                        InheritedLags.problem(
-                                                topic.configs(), values, settings.now()));
+                        .flatMap(topic ->
+                                InheritedLags.problem(topic.configs(), values, settings.now()));
         if (problem.isPresent()) {
             throw problem.get();
         }
@@ -338,12 +329,11 @@ public final class ConfigAdmin {
         Map<String, Optional<String>> requested =
                 values(
                         edits.stream()
-                                .map(
-                                        edit ->
-                                                new ConfigEdit(
-                                                        TopicDefaultKeys.canonical(edit.name()),
-                                                        edit.kind(),
-                                                        edit.value()))
+                                .map(edit ->
+                                        new ConfigEdit(
+                                                TopicDefaultKeys.canonical(edit.name()),
+                                                edit.kind(),
+                                                edit.value()))
                                 .toList(),
                         name -> brokerList(name, brokerId));
         requested.forEach(LiveChange::check);
@@ -416,15 +406,13 @@ public final class ConfigAdmin {
         Map<String, Optional<String>> forwarded = DeadLetterAccess.takeAuthor(context, values);
         values.replaceAll((name, value) -> value.map(GroupConfig.require(name)::normalize));
         present(values)
-                .forEach(
-                        (name, value) -> {
-                            GroupConfig config = GroupConfig.require(name);
-                            FeatureLevel.require(
-                                    config.appliedFrom(), image.cluster().metadataVersion(), name);
-                            config.requireAllowed(value, settings.now());
-                            config.requireApplied(
-                                    value, settings.now(), image.cluster().metadataVersion());
-                        });
+                .forEach((name, value) -> {
+                    GroupConfig config = GroupConfig.require(name);
+                    FeatureLevel.require(
+                            config.appliedFrom(), image.cluster().metadataVersion(), name);
+                    config.requireAllowed(value, settings.now());
+                    config.requireApplied(value, settings.now(), image.cluster().metadataVersion());
+                });
         Map<String, String> after =
                 new TreeMap<>(image.groupConfigs().of(GroupLimits.groupId(groupId)));
 
@@ -436,13 +424,10 @@ public final class ConfigAdmin {
         return deadLetters
                 .authorize(context, groupId, after, values.keySet(), settings.now())
                 .thenAccept(values::putAll)
-                .thenCompose(
-                        allowed ->
-                                validateOnly
-                                                || !values.containsKey(
-                                                        GroupConfig.SHARE_DELIVERY_DELAY.key())
-                                        ? completedFuture(null)
-                                        : jobs.record(groupId))
+                .thenCompose(allowed ->
+                        validateOnly || !values.containsKey(GroupConfig.SHARE_DELIVERY_DELAY.key())
+                                ? completedFuture(null)
+                                : jobs.record(groupId))
                 .thenApply(allowed -> new AlterGroupConfigs(groupId, values, validateOnly))
                 .thenCompose(change -> changes.submit(context, requestId, change))
                 .thenApply(applied -> new Applied<>(List.of(), applied.version()));

@@ -144,12 +144,10 @@ final class ConfigResolver {
     List<ConfigEntry> ofNode(MetadataImage image) {
         return sorted(
                 settings.started().all().keySet().stream()
-                        .map(
-                                key ->
-                                        key.equals(TopicDefaultKeys.MIN_INSYNC_REPLICAS)
-                                                ? defaultMinIsr(image)
-                                                : ofSetting(
-                                                        key, text -> key.isSecret() ? "" : text)));
+                        .map(key ->
+                                key.equals(TopicDefaultKeys.MIN_INSYNC_REPLICAS)
+                                        ? defaultMinIsr(image)
+                                        : ofSetting(key, text -> key.isSecret() ? "" : text)));
     }
 
     /** Resolves a setting. Its synonyms include its static fallbacks in other units. */

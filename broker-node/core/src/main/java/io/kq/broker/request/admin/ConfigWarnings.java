@@ -21,12 +21,11 @@ final class ConfigWarnings {
                 .map(key -> key.name())
                 .filter(names::contains)
                 .sorted()
-                .map(
-                        name ->
-                                name
-                                        + " is the default for topics that do not override it: if"
-                                        + " it is set for one broker only, that broker's replicas"
-                                        + " differ from the others.")
+                .map(name ->
+                        name
+                                + " is the default for topics that do not override it: if"
+                                + " it is set for one broker only, that broker's replicas"
+                                + " differ from the others.")
                 .toList();
     }
 

@@ -82,13 +82,12 @@ public final class DeadLetterAccess {
             return completedFuture(author);
         }
         return sources.apply(groupId)
-                .thenApply(
-                        topics -> {
-                            if (!mayRead(context, topics)) {
-                                throw denied(groupId);
-                            }
-                            return author;
-                        });
+                .thenApply(topics -> {
+                    if (!mayRead(context, topics)) {
+                        throw denied(groupId);
+                    }
+                    return author;
+                });
     }
 
     /** Removes and returns the author that {@link #authorize} added on the forwarding node. */

@@ -101,11 +101,10 @@ public final class JobRelease implements GroupAdmin.Holds {
         Capability.RECORDED_JOB_HOLDS.require(metadata.image().cluster().metadataVersion(), KEY);
         return catalog.fromController(context, topic, MetadataChanges.TIMEOUT)
                 .thenCompose(found -> released(found, id -> true))
-                .thenApply(
-                        released -> {
-                            released.ifPresent(text -> values.put(KEY, released));
-                            return values;
-                        });
+                .thenApply(released -> {
+                    released.ifPresent(text -> values.put(KEY, released));
+                    return values;
+                });
     }
 
     @Override
@@ -119,13 +118,11 @@ public final class JobRelease implements GroupAdmin.Holds {
         }
         return record(groupId)
                 .handle((recorded, failure) -> heldBy(groupId, topics))
-                .thenCompose(
-                        held ->
-                                deletion.get()
-                                        .thenCompose(
-                                                result ->
-                                                        releaseAll(context, held, groupId)
-                                                                .thenApply(done -> result)));
+                .thenCompose(held ->
+                        deletion.get()
+                                .thenCompose(result ->
+                                        releaseAll(context, held, groupId)
+                                                .thenApply(done -> result)));
     }
 
     private CompletableFuture<Void> releaseAll(
@@ -143,11 +140,8 @@ public final class JobRelease implements GroupAdmin.Holds {
     private List<TopicImage> heldBy(String groupId, Predicate<String> topics) {
         return metadata.image().topics().values().stream()
                 .filter(topic -> !topic.isReadOnly() && topics.test(topic.name()))
-                .filter(
-                        topic ->
-                                holders(topic)
-                                        .filter(all -> all.groups().contains(groupId))
-                                        .isPresent())
+                .filter(topic ->
+                        holders(topic).filter(all -> all.groups().contains(groupId)).isPresent())
                 .toList();
     }
 
@@ -155,25 +149,22 @@ public final class JobRelease implements GroupAdmin.Holds {
             RequestContext context, TopicImage topic, String groupId) {
         RequestContext self = context.asInternal("share groups");
         return without(groupId, topic)
-                .thenCompose(
-                        value ->
-                                changes.submit(
-                                        self,
-                                        changes.newRequestId(),
-                                        new AlterTopicConfigs(
-                                                topic.name(), Map.of(KEY, value), false)))
-                .handle(
-                        (applied, failure) -> {
-                            if (failure != null) {
-                                LOG.warn(
-                                        "Failed to give up the jobs of a share group, keeping them"
-                                                + " as unclaimed topic={} group={} reason={}",
-                                        topic.name(),
-                                        groupId,
-                                        Failures.rejection(failure).getMessage());
-                            }
-                            return null;
-                        });
+                .thenCompose(value ->
+                        changes.submit(
+                                self,
+                                changes.newRequestId(),
+                                new AlterTopicConfigs(topic.name(), Map.of(KEY, value), false)))
+                .handle((applied, failure) -> {
+                    if (failure != null) {
+                        LOG.warn(
+                                "Failed to give up the jobs of a share group, keeping them"
+                                        + " as unclaimed topic={} group={} reason={}",
+                                topic.name(),
+                                groupId,
+                                Failures.rejection(failure).getMessage());
+                    }
+                    return null;
+                });
     }
 
     /**
@@ -216,17 +207,16 @@ public final class JobRelease implements GroupAdmin.Holds {
                         : List.of();
         return ends.of(ids, image)
                 .thenApply(offsets -> releases(ids, offsets, image, topic.name()))
-                .thenApply(
-                        at ->
-                                new JobHolders(
-                                                origin,
-                                                before.holdMillis(),
-                                                groups,
-                                                at,
-                                                before.skipped(),
-                                                before.strict(),
-                                                before.copied() || !origin.equals(before.origin()))
-                                        .format())
+                .thenApply(at ->
+                        new JobHolders(
+                                        origin,
+                                        before.holdMillis(),
+                                        groups,
+                                        at,
+                                        before.skipped(),
+                                        before.strict(),
+                                        before.copied() || !origin.equals(before.origin()))
+                                .format())
                 .thenApply(value -> Optional.of(requireShort(value, topic.name())));
     }
 

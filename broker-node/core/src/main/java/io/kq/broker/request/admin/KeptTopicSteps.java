@@ -84,11 +84,10 @@ final class KeptTopicSteps {
                         (read, logEnds) ->
                                 new KeptTopicOperation.Delete(deletion, topic.id(), read, logEnds))
                 .thenCompose(operation -> voter.submit(Optional.of(requestId), operation))
-                .thenApply(
-                        id -> {
-                            logLosses(id, voter.image());
-                            return id;
-                        });
+                .thenApply(id -> {
+                    logLosses(id, voter.image());
+                    return id;
+                });
     }
 
     /** Logs what a restore would lack, because Kafka's response has no field for a warning. */
@@ -96,13 +95,11 @@ final class KeptTopicSteps {
         KeptTopic kept = image.tiers().kept().topics().get(id);
         if (kept != null) {
             KeptTopicWarnings.of(kept)
-                    .forEach(
-                            warning ->
-                                    LOG.warn(
-                                            "Failed to keep all of a deleted topic topic={}"
-                                                    + " reason={}",
-                                            kept.name(),
-                                            warning));
+                    .forEach(warning ->
+                            LOG.warn(
+                                    "Failed to keep all of a deleted topic topic={}" + " reason={}",
+                                    kept.name(),
+                                    warning));
         }
     }
 
@@ -110,31 +107,28 @@ final class KeptTopicSteps {
             MetadataQuorum voter, RequestContext context, UUID requestId, RestoreTopic restore) {
         Optional<UUID> request = Optional.of(requestId);
         return voter.submit(request, new KeptTopicOperation.CheckRestore(restore))
-                .thenCompose(
-                        keptId -> {
-                            KeptTopics all = voter.image().tiers().kept();
-                            // If this is a retry of a request that succeeded, both metadata
-                            // operations return that request's reply.
-                            KeptTopic kept = all.topics().get(keptId);
-                            UUID newId = newIds.get();
-                            CompletableFuture<Void> written =
-                                    kept == null || restore.skipPositions()
-                                            ? completedFuture(null)
-                                            : write(
-                                                    context,
-                                                    new RestoredTopic(
-                                                            restore.newName(),
-                                                            newId,
-                                                            kept.partitionCount(),
-                                                            kept.leaderEpoch()),
-                                                    groupsOf(kept, all));
-                            return written.thenCompose(
-                                    done ->
-                                            voter.submit(
-                                                    request,
-                                                    new KeptTopicOperation.Restore(
-                                                            restore.of(keptId), newId)));
-                        });
+                .thenCompose(keptId -> {
+                    KeptTopics all = voter.image().tiers().kept();
+                    // If this is a retry of a request that succeeded, both metadata
+                    // operations return that request's reply.
+                    KeptTopic kept = all.topics().get(keptId);
+                    UUID newId = newIds.get();
+                    CompletableFuture<Void> written =
+                            kept == null || restore.skipPositions()
+                                    ? completedFuture(null)
+                                    : write(
+                                            context,
+                                            new RestoredTopic(
+                                                    restore.newName(),
+                                                    newId,
+                                                    kept.partitionCount(),
+                                                    kept.leaderEpoch()),
+                                            groupsOf(kept, all));
+                    return written.thenCompose(done ->
+                            voter.submit(
+                                    request,
+                                    new KeptTopicOperation.Restore(restore.of(keptId), newId)));
+                });
     }
 
     private CompletableFuture<Void> write(

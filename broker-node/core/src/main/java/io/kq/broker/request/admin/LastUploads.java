@@ -44,14 +44,13 @@ record LastUploads(MetadataSource metadata, RemoteBrokers brokers, Optional<Dura
                         .map(leader -> brokers.flushTopic(leader, topic.id(), timeout))
                         .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(uploads)
-                .exceptionally(
-                        failure -> {
-                            LOG.warn(
-                                    "Failed to upload a topic before its deletion, a restore may"
-                                            + " lack its newest records topic={} reason={}",
-                                    topic.name(),
-                                    failure.getMessage());
-                            return null;
-                        });
+                .exceptionally(failure -> {
+                    LOG.warn(
+                            "Failed to upload a topic before its deletion, a restore may"
+                                    + " lack its newest records topic={} reason={}",
+                            topic.name(),
+                            failure.getMessage());
+                    return null;
+                });
     }
 }

@@ -38,15 +38,12 @@ public interface LocalReplicas {
         /** The sizes in the order of their partitions, without topics that have been deleted. */
         public SortedMap<TopicPartition, Long> replicaBytesByName(MetadataImage image) {
             SortedMap<TopicPartition, Long> sizes = new TreeMap<>();
-            replicaBytes.forEach(
-                    (id, bytes) ->
-                            image.topic(id.topicId())
-                                    .ifPresent(
-                                            topic ->
-                                                    sizes.put(
-                                                            new TopicPartition(
-                                                                    topic.name(), id.partition()),
-                                                            bytes)));
+            replicaBytes.forEach((id, bytes) ->
+                    image.topic(id.topicId())
+                            .ifPresent(topic ->
+                                    sizes.put(
+                                            new TopicPartition(topic.name(), id.partition()),
+                                            bytes)));
             return sizes;
         }
     }

@@ -98,9 +98,8 @@ public final class MetadataChanges {
                                                 controllerId, timeout, context),
                                         forwarded));
         return active.forClient(context, timeoutMax, call)
-                .thenCompose(
-                        result ->
-                                waits.until(visible.apply(result), CATCH_UP_TIMEOUT)
-                                        .thenApply(caughtUp -> result));
+                .thenCompose(result ->
+                        waits.until(visible.apply(result), CATCH_UP_TIMEOUT)
+                                .thenApply(caughtUp -> result));
     }
 }

@@ -141,22 +141,20 @@ public final class PartitionAdmin {
                             "The replica list of " + id + " is empty."));
         }
         return image.topic(id.topic())
-                .filter(
-                        topic ->
-                                keepReplicationFactor && id.partition() < topic.partitions().size())
+                .filter(topic ->
+                        keepReplicationFactor && id.partition() < topic.partitions().size())
                 .map(topic -> topic.partitions().get(id.partition()).targetReplicas().size())
                 .filter(current -> current != requested)
-                .map(
-                        current ->
-                                new RejectedException(
-                                        ErrorCode.INVALID_REPLICATION_FACTOR,
-                                        "The replication factor of "
-                                                + id
-                                                + " would change from "
-                                                + current
-                                                + " to "
-                                                + requested
-                                                + ", which the request does not allow."));
+                .map(current ->
+                        new RejectedException(
+                                ErrorCode.INVALID_REPLICATION_FACTOR,
+                                "The replication factor of "
+                                        + id
+                                        + " would change from "
+                                        + current
+                                        + " to "
+                                        + requested
+                                        + ", which the request does not allow."));
     }
 
     /**
@@ -165,26 +163,21 @@ public final class PartitionAdmin {
      */
     private CompletableFuture<List<Outcome<TopicPartition>>> bisect(
             RequestContext context, List<Reassignment> batch) {
-        return Outcome.capture(
-                        () ->
-                                changes.submit(
-                                        context,
-                                        changes.newRequestId(),
-                                        new AlterReplicas(batch, false, false)))
-                .thenCompose(
-                        outcome -> {
-                            Optional<RejectedException> error = outcome.error();
-                            if (batch.size() > 1
-                                    && error.filter(PartitionAdmin::isPerPartitionError)
-                                            .isPresent()) {
-                                return Batches.inSequence(
-                                        batch,
-                                        (batch.size() + 1) / 2,
-                                        half -> bisect(context, half));
-                            }
-                            return completedFuture(
-                                    batch.stream().map(item -> outcome(item, error)).toList());
-                        });
+        return Outcome.capture(() ->
+                        changes.submit(
+                                context,
+                                changes.newRequestId(),
+                                new AlterReplicas(batch, false, false)))
+                .thenCompose(outcome -> {
+                    Optional<RejectedException> error = outcome.error();
+                    if (batch.size() > 1
+                            && error.filter(PartitionAdmin::isPerPartitionError).isPresent()) {
+                        return Batches.inSequence(
+                                batch, (batch.size() + 1) / 2, half -> bisect(context, half));
+                    }
+                    return completedFuture(
+                            batch.stream().map(item -> outcome(item, error)).toList());
+                });
     }
 
     private static boolean isPerPartitionError(RejectedException error) {
@@ -213,10 +206,8 @@ public final class PartitionAdmin {
         int firstIndex = from.map(TopicPartition::partition).orElse(0);
         return metadata.image().topics().tailMap(firstTopic, true).values().stream()
                 .filter(topic -> wanted.test(topic.name()))
-                .flatMap(
-                        topic ->
-                                reassigning(
-                                        topic, topic.name().equals(firstTopic) ? firstIndex : 0));
+                .flatMap(topic ->
+                        reassigning(topic, topic.name().equals(firstTopic) ? firstIndex : 0));
     }
 
     private static Stream<PartitionRef> reassigning(TopicImage topic, int firstIndex) {

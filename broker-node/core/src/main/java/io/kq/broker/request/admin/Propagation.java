@@ -70,12 +70,11 @@ public final class Propagation {
         EventLoop.Cancellable expiry = host.timers().schedule(limit, () -> serving.complete(false));
         var _ =
                 waits.untilDelivered(version, limit)
-                        .thenAccept(
-                                applied -> {
-                                    if (applied) {
-                                        poll(ledHere(topics), serving);
-                                    }
-                                });
+                        .thenAccept(applied -> {
+                            if (applied) {
+                                poll(ledHere(topics), serving);
+                            }
+                        });
         return serving.whenComplete((done, failure) -> expiry.cancel());
     }
 

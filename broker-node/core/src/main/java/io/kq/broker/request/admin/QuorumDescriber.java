@@ -51,15 +51,13 @@ public final class QuorumDescriber {
         List<Voter> voters =
                 status.voters().stream()
                         .sorted(Comparator.comparingInt(MetadataQuorum.VoterStatus::nodeId))
-                        .map(
-                                voter ->
-                                        new Voter(
-                                                voter.nodeId(),
-                                                voter.address(),
-                                                Optional.of(voter.voter().directoryId()),
-                                                voter.lag(),
-                                                voter.up()
-                                                        || (!leads && image.isUp(voter.nodeId()))))
+                        .map(voter ->
+                                new Voter(
+                                        voter.nodeId(),
+                                        voter.address(),
+                                        Optional.of(voter.voter().directoryId()),
+                                        voter.lag(),
+                                        voter.up() || (!leads && image.isUp(voter.nodeId()))))
                         .toList();
         return new QuorumDescription(
                 status.leaderId(), status.term(), status.committedIndex(), voters);

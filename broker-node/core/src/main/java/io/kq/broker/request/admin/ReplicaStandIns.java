@@ -67,14 +67,12 @@ public final class ReplicaStandIns {
         Comparator<BrokerImage> best =
                 Comparator.comparing((BrokerImage broker) -> !current.contains(broker.id()))
                         .thenComparing(broker -> !image.isActive(broker.id()))
-                        .thenComparing(
-                                broker ->
-                                        image.balancer().policy().excluded().contains(broker.id()))
+                        .thenComparing(broker ->
+                                image.balancer().policy().excluded().contains(broker.id()))
                         .thenComparing(broker -> racks.contains(broker.rack()))
-                        .thenComparingInt(
-                                broker ->
-                                        image.summary().load(broker.id()).replicas()
-                                                + added.getOrDefault(broker.id(), 0));
+                        .thenComparingInt(broker ->
+                                image.summary().load(broker.id()).replicas()
+                                        + added.getOrDefault(broker.id(), 0));
         return image.replicaHosts().stream()
                 .filter(broker -> !taken.contains(broker.id()))
                 .min(best)

@@ -166,15 +166,14 @@ public final class TopicAdmin {
     private static TopicImage withNewPartitions(TopicCreation reply, MetadataImage image) {
         TopicImage topic =
                 image.topic(reply.topicId())
-                        .orElseGet(
-                                () ->
-                                        new TopicImage(
-                                                reply.topicId(),
-                                                reply.name(),
-                                                List.of(),
-                                                Map.of(),
-                                                false,
-                                                0));
+                        .orElseGet(() ->
+                                new TopicImage(
+                                        reply.topicId(),
+                                        reply.name(),
+                                        List.of(),
+                                        Map.of(),
+                                        false,
+                                        0));
         if (reply.created()) {
             return topic;
         }

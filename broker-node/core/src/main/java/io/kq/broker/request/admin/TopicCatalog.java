@@ -126,10 +126,8 @@ public final class TopicCatalog {
             RequestContext context, String name, boolean autoCreate) {
         context.require(Operation.DESCRIBE_TOPICS, Resource.topic(name));
         return createMissing(context, List.of(name), autoCreate)
-                .thenCompose(
-                        errors ->
-                                getOrAskController(
-                                        context, name, Optional.ofNullable(errors.get(name))));
+                .thenCompose(errors ->
+                        getOrAskController(context, name, Optional.ofNullable(errors.get(name))));
     }
 
     private CompletableFuture<TopicImage> getOrAskController(
@@ -137,18 +135,12 @@ public final class TopicCatalog {
         MetadataImage image = metadata.image();
         return image.topic(name)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(
-                        () ->
-                                fromController(context, name, CONFIRMATION_TIMEOUT)
-                                        .exceptionallyCompose(
-                                                failure ->
-                                                        failedFuture(
-                                                                creationError.orElseGet(
-                                                                        () ->
-                                                                                notFound(
-                                                                                        context,
-                                                                                        name,
-                                                                                        image)))));
+                .orElseGet(() ->
+                        fromController(context, name, CONFIRMATION_TIMEOUT)
+                                .exceptionallyCompose(failure ->
+                                        failedFuture(
+                                                creationError.orElseGet(
+                                                        () -> notFound(context, name, image)))));
     }
 
     /** The topic in the active controller's image. The caller has authorized the request. */

@@ -225,20 +225,17 @@ public final class TopicCreator {
                 },
                 admitted ->
                         submitAll(context, admitted, version)
-                                .whenComplete(
-                                        (outcomes, failure) -> {
-                                            for (int i = 0; i < reserved.size(); i++) {
-                                                Throwable error =
-                                                        outcomes == null
-                                                                ? failure
-                                                                : outcomes.get(i)
-                                                                        .error()
-                                                                        .orElse(null);
-                                                if (error != null) {
-                                                    quota.refund(reserved.get(i), error);
-                                                }
-                                            }
-                                        }));
+                                .whenComplete((outcomes, failure) -> {
+                                    for (int i = 0; i < reserved.size(); i++) {
+                                        Throwable error =
+                                                outcomes == null
+                                                        ? failure
+                                                        : outcomes.get(i).error().orElse(null);
+                                        if (error != null) {
+                                            quota.refund(reserved.get(i), error);
+                                        }
+                                    }
+                                }));
     }
 
     private CompletableFuture<List<Outcome<CreationSummary>>> submitAll(
@@ -260,11 +257,10 @@ public final class TopicCreator {
                         voter -> decideAll(byId, voter),
                         new ControllerRequest.NewTopics(byId),
                         result -> image -> image.index() >= result.version());
-        return applied.thenApply(
-                result -> {
-                    version.set(result.version());
-                    return result.reply();
-                });
+        return applied.thenApply(result -> {
+            version.set(result.version());
+            return result.reply();
+        });
     }
 
     private static CompletableFuture<Applied<List<Outcome<CreationSummary>>>> decideAll(
@@ -305,16 +301,15 @@ public final class TopicCreator {
         requireSameTopic(operation, reply);
         TopicImage topic =
                 image.topic(reply.topicId())
-                        .orElseGet(
-                                () ->
-                                        new TopicImage(
-                                                reply.topicId(),
-                                                reply.name(),
-                                                plannedPartitions(reply),
-                                                operation.configs(),
-                                                false,
-                                                0,
-                                                image.brokerConfigs().defaultMinIsr()));
+                        .orElseGet(() ->
+                                new TopicImage(
+                                        reply.topicId(),
+                                        reply.name(),
+                                        plannedPartitions(reply),
+                                        operation.configs(),
+                                        false,
+                                        0,
+                                        image.brokerConfigs().defaultMinIsr()));
         return new CreatedTopic(
                 topic, reply.created(), warnings(operation, topic.replicationFactor()));
     }
@@ -322,15 +317,9 @@ public final class TopicCreator {
     /** Builds the partitions of a reply, for a topic or partitions that are not in the image. */
     static List<PartitionImage> plannedPartitions(TopicCreation reply) {
         return reply.assignments().stream()
-                .map(
-                        replicas ->
-                                new PartitionImage(
-                                        replicas,
-                                        replicas,
-                                        List.of(),
-                                        PartitionImage.NO_LEADER,
-                                        0,
-                                        0))
+                .map(replicas ->
+                        new PartitionImage(
+                                replicas, replicas, List.of(), PartitionImage.NO_LEADER, 0, 0))
                 .toList();
     }
 

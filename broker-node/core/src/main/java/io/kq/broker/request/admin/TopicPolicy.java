@@ -65,11 +65,10 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
         }
         // Answered here, because the controller would create the topic if it was just deleted.
         return brokenRule(request)
-                .map(
-                        broken ->
-                                new RejectedException(
-                                        ErrorCode.TOPIC_ALREADY_EXISTS,
-                                        "Topic '" + name + "' already exists."));
+                .map(broken ->
+                        new RejectedException(
+                                ErrorCode.TOPIC_ALREADY_EXISTS,
+                                "Topic '" + name + "' already exists."));
     }
 
     private Optional<RejectedException> brokenRule(CreateTopic request) {
@@ -90,12 +89,11 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
         int partitions = Math.max(topic.partitionCount(), topic.assignments().size());
         return rule(TopicKeys.POLICY_NAME_PATTERN)
                 .filter(pattern -> !pattern.matches(name))
-                .map(
-                        pattern ->
-                                rejection(
-                                        subject + " has another name than",
-                                        TopicKeys.POLICY_NAME_PATTERN,
-                                        pattern))
+                .map(pattern ->
+                        rejection(
+                                subject + " has another name than",
+                                TopicKeys.POLICY_NAME_PATTERN,
+                                pattern))
                 .or(() -> tooManyPartitions(subject, partitions))
                 .or(() -> tooFewReplicas(subject, replicas));
     }
@@ -103,10 +101,9 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
     Optional<RejectedException> violation(AddPartitions request) {
         return image.topic(request.name())
                 .filter(topic -> request.partitionCount() > topic.partitions().size())
-                .flatMap(
-                        topic ->
-                                tooManyPartitions(
-                                        "Topic '" + topic.name() + "'", request.partitionCount()));
+                .flatMap(topic ->
+                        tooManyPartitions(
+                                "Topic '" + topic.name() + "'", request.partitionCount()));
     }
 
     /**
@@ -127,26 +124,24 @@ record TopicPolicy(RequestContext context, Settings settings, MetadataImage imag
     private Optional<RejectedException> tooManyPartitions(String subject, int count) {
         return rule(TopicKeys.POLICY_MAX_PARTITIONS)
                 .filter(max -> count > max)
-                .map(
-                        max ->
-                                rejection(
-                                        subject + " would have " + count + " partitions, more than",
-                                        TopicKeys.POLICY_MAX_PARTITIONS,
-                                        max));
+                .map(max ->
+                        rejection(
+                                subject + " would have " + count + " partitions, more than",
+                                TopicKeys.POLICY_MAX_PARTITIONS,
+                                max));
     }
 
     private Optional<RejectedException> tooFewReplicas(String subject, int count) {
         return rule(TopicKeys.POLICY_MIN_REPLICAS)
                 .filter(min -> count > 0 && count < min)
-                .map(
-                        min ->
-                                rejection(
-                                        subject
-                                                + " would have the replication factor "
-                                                + count
-                                                + ", less than",
-                                        TopicKeys.POLICY_MIN_REPLICAS,
-                                        min));
+                .map(min ->
+                        rejection(
+                                subject
+                                        + " would have the replication factor "
+                                        + count
+                                        + ", less than",
+                                TopicKeys.POLICY_MIN_REPLICAS,
+                                min));
     }
 
     private <T> Optional<T> rule(ConfigKey<T> key) {

@@ -73,13 +73,12 @@ public final class ClassicMembership {
         } catch (RejectedException invalid) {
             response = CompletableFuture.failedFuture(invalid);
         }
-        return response.whenComplete(
-                (joined, failure) -> {
-                    if (failure != null) {
-                        Retries.rejection(failure)
-                                .ifPresent(why -> warnings.rejected(context, join.groupId(), why));
-                    }
-                });
+        return response.whenComplete((joined, failure) -> {
+            if (failure != null) {
+                Retries.rejection(failure)
+                        .ifPresent(why -> warnings.rejected(context, join.groupId(), why));
+            }
+        });
     }
 
     private JoinRequest validate(RequestContext context, Join join) {

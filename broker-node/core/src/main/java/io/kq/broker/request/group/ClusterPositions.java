@@ -47,10 +47,8 @@ public record ClusterPositions(
 
     static CompletableFuture<KeptPositions> merged(List<CompletableFuture<KeptPositions>> parts) {
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-                .thenApply(
-                        done ->
-                                KeptPositions.merged(
-                                        parts.stream().map(CompletableFuture::join).toList()));
+                .thenApply(done ->
+                        KeptPositions.merged(parts.stream().map(CompletableFuture::join).toList()));
     }
 
     @Override
@@ -61,15 +59,13 @@ public record ClusterPositions(
                 .collect(
                         Collectors.groupingBy(
                                 group -> requests.coordinators().shardOf(group.groupId())))
-                .forEach(
-                        (shard, groupsOfShard) ->
-                                writes.add(
-                                        call(
-                                                context,
-                                                shard,
-                                                positions ->
-                                                        positions.write(
-                                                                context, topic, groupsOfShard))));
+                .forEach((shard, groupsOfShard) ->
+                        writes.add(
+                                call(
+                                        context,
+                                        shard,
+                                        positions ->
+                                                positions.write(context, topic, groupsOfShard))));
         return CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new));
     }
 
@@ -82,13 +78,10 @@ public record ClusterPositions(
         return positionsOf(
                 requests.coordinators()
                         .local(shard)
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.NOT_COORDINATOR,
-                                                "This node does not coordinate shard "
-                                                        + shard
-                                                        + ".")));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.NOT_COORDINATOR,
+                                        "This node does not coordinate shard " + shard + ".")));
     }
 
     private TopicPositions positionsOf(CoordinatorLoop loop) {

@@ -96,11 +96,10 @@ public final class Coordinators {
     public BrokerImage brokerOf(int shard) {
         Optional<Integer> id = local(shard).isPresent() ? Optional.of(nodeId) : leaderOf(shard);
         return id.flatMap(published.get()::broker)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.NOT_READY,
-                                        "Coordination shard " + shard + " has no leader yet."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.NOT_READY,
+                                "Coordination shard " + shard + " has no leader yet."));
     }
 
     /**
@@ -151,13 +150,12 @@ public final class Coordinators {
                         .collect(Collectors.toSet());
         boolean lowest = live.stream().allMatch(id -> id >= nodeId);
         return IntStream.range(0, shardCount())
-                .filter(
-                        shard ->
-                                local(shard).isPresent()
-                                        || leaderOf(shard)
-                                                .filter(live::contains)
-                                                .map(leader -> leader == nodeId)
-                                                .orElse(lowest))
+                .filter(shard ->
+                        local(shard).isPresent()
+                                || leaderOf(shard)
+                                        .filter(live::contains)
+                                        .map(leader -> leader == nodeId)
+                                        .orElse(lowest))
                 .boxed()
                 .toList();
     }
@@ -231,23 +229,20 @@ public final class Coordinators {
     private <A> CompletableFuture<A> forward(
             Forwarded<A> request, RemoteCoordinator.Target target) {
         return request.send(remote, target)
-                .exceptionallyCompose(
-                        failure ->
-                                CompletableFuture.failedFuture(
-                                        withNodeId(target.nodeId(), failure)));
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(withNodeId(target.nodeId(), failure)));
     }
 
     /** Adds the node's id to an UNREACHABLE error, because the transport's message lacks it. */
     private static Throwable withNodeId(int leader, Throwable failure) {
         return Retries.rejection(failure)
                 .filter(error -> error.code() == ErrorCode.UNREACHABLE)
-                .<Throwable>map(
-                        error ->
-                                new RejectedException(
-                                        error.code(),
-                                        "Node " + leader + ", the coordinator, does not respond.",
-                                        error.definite(),
-                                        error.metadata()))
+                .<Throwable>map(error ->
+                        new RejectedException(
+                                error.code(),
+                                "Node " + leader + ", the coordinator, does not respond.",
+                                error.definite(),
+                                error.metadata()))
                 .orElse(failure);
     }
 

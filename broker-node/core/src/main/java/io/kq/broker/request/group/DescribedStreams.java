@@ -92,20 +92,13 @@ public record DescribedStreams(
     DescribedStreams showing(Predicate<String> visible) {
         List<Subtopology> shown =
                 subtopologies.stream()
-                        .map(
-                                one ->
-                                        new Subtopology(
-                                                one.id(),
-                                                one.taskCount(),
-                                                one.sourceTopics().stream()
-                                                        .filter(visible)
-                                                        .toList(),
-                                                one.repartitionTopics().stream()
-                                                        .filter(visible)
-                                                        .toList(),
-                                                one.changelogTopics().stream()
-                                                        .filter(visible)
-                                                        .toList()))
+                        .map(one ->
+                                new Subtopology(
+                                        one.id(),
+                                        one.taskCount(),
+                                        one.sourceTopics().stream().filter(visible).toList(),
+                                        one.repartitionTopics().stream().filter(visible).toList(),
+                                        one.changelogTopics().stream().filter(visible).toList()))
                         .toList();
         String detail = shown.equals(subtopologies) ? statusDetail : "";
         return new DescribedStreams(

@@ -189,12 +189,11 @@ public final class GroupAdmin {
                 instanceIds.stream().map(id -> new MemberIdentity("", id)).toList();
         return read(coordinator, groupId)
                 .thenCompose(exists -> coordinator.classic().leave(groupId, members))
-                .thenApply(
-                        outcomes ->
-                                IntStream.range(0, outcomes.size())
-                                        .filter(i -> outcomes.get(i) == GroupError.NONE)
-                                        .mapToObj(instanceIds::get)
-                                        .toList());
+                .thenApply(outcomes ->
+                        IntStream.range(0, outcomes.size())
+                                .filter(i -> outcomes.get(i) == GroupError.NONE)
+                                .mapToObj(instanceIds::get)
+                                .toList());
     }
 
     /** The committed state of a group; fails with GROUP_NOT_FOUND. */
@@ -208,12 +207,11 @@ public final class GroupAdmin {
 
     static GroupImage existing(ShardImage image, String groupId) {
         return image.group(groupId)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                                ErrorCode.GROUP_NOT_FOUND,
-                                                "Consumer group '" + groupId + "' does not exist.")
-                                        .with("name", groupId));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                        ErrorCode.GROUP_NOT_FOUND,
+                                        "Consumer group '" + groupId + "' does not exist.")
+                                .with("name", groupId));
     }
 
     private CompletableFuture<DescribedGroup> describe(GroupImage image) {

@@ -129,22 +129,16 @@ public final class GroupLists {
             int size,
             List<ListedGroup> found) {
         return source.apply(query)
-                .thenCompose(
-                        page -> {
-                            boolean all = context.mayDescribe(Resource.CLUSTER);
-                            page.groups().stream()
-                                    .filter(
-                                            one ->
-                                                    all
-                                                            || context.mayDescribe(
-                                                                    Resource.group(one.id())))
-                                    .forEach(found::add);
-                            return found.size() < size && page.more()
-                                    ? collectVisible(
-                                            context, source, query.following(page), size, found)
-                                    : CompletableFuture.completedFuture(
-                                            Page.first(size, found, page.more()));
-                        });
+                .thenCompose(page -> {
+                    boolean all = context.mayDescribe(Resource.CLUSTER);
+                    page.groups().stream()
+                            .filter(one -> all || context.mayDescribe(Resource.group(one.id())))
+                            .forEach(found::add);
+                    return found.size() < size && page.more()
+                            ? collectVisible(context, source, query.following(page), size, found)
+                            : CompletableFuture.completedFuture(
+                                    Page.first(size, found, page.more()));
+                });
     }
 
     private static CompletableFuture<Page> merge(
@@ -156,15 +150,14 @@ public final class GroupLists {
                         ? List.of()
                         : shards.stream().map(shard -> source.apply(shard, query)).toList();
         return CompletableFuture.allOf(pages.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                Page.first(
-                                        query.size(),
-                                        pages.stream()
-                                                .flatMap(page -> page.join().groups().stream())
-                                                .sorted(Comparator.comparing(ListedGroup::id))
-                                                .toList(),
-                                        pages.stream().anyMatch(page -> page.join().more())));
+                .thenApply(done ->
+                        Page.first(
+                                query.size(),
+                                pages.stream()
+                                        .flatMap(page -> page.join().groups().stream())
+                                        .sorted(Comparator.comparing(ListedGroup::id))
+                                        .toList(),
+                                pages.stream().anyMatch(page -> page.join().more())));
     }
 
     private CompletableFuture<Page> read(CoordinatorLoop coordinator, Query query) {

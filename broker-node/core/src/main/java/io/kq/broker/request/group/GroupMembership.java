@@ -105,14 +105,13 @@ public final class GroupMembership {
     public Optional<Function<MemberStream, StreamingMember>> session(String groupId) {
         return coordinators
                 .local(coordinators.shardOf(GroupLimits.groupId(groupId)))
-                .map(
-                        loop ->
-                                stream ->
-                                        new StreamingMember(
-                                                loop,
-                                                partitions,
-                                                memberIds,
-                                                negatives.translating(stream)));
+                .map(loop ->
+                        stream ->
+                                new StreamingMember(
+                                        loop,
+                                        partitions,
+                                        memberIds,
+                                        negatives.translating(stream)));
     }
 
     /**

@@ -270,12 +270,10 @@ public final class GroupOffsets {
                         groupId,
                         loop ->
                                 GroupAdmin.read(loop, groupId)
-                                        .thenApply(
-                                                group ->
-                                                        requireStable
-                                                                ? selectStable(
-                                                                        context, group, filter)
-                                                                : select(group, filter))
+                                        .thenApply(group ->
+                                                requireStable
+                                                        ? selectStable(context, group, filter)
+                                                        : select(group, filter))
                                         .thenCompose(negatives::toResumeFrom),
                         (remote, target) ->
                                 remote.fetchOffsets(target, groupId, wanted, requireStable))
@@ -313,30 +311,25 @@ public final class GroupOffsets {
         return coordinators
                 .requireLocal(groupId)
                 .submit(ShardOperation.read(image -> image.groupOrEmpty(groupId)))
-                .thenApply(
-                        group -> {
-                            GroupError error =
-                                    group.ifConsumer()
-                                            .map(
-                                                    consumers ->
-                                                            checkMemberEpoch(consumers, requester))
-                                            .orElse(GroupError.NONE);
-                            if (error != GroupError.NONE) {
-                                return new Outcome(error, denied, List.of());
-                            }
-                            // Check this before selecting the offsets. In the other order, a topic
-                            // could be unknown during the selection and known by the time of the
-                            // check.
-                            boolean knowsTopics = knowsTopicsOf(group);
-                            List<PartitionOffset> offsets = select(group, wanted);
-                            if (!knowsTopics && offsets.size() < wanted.map(Set::size).orElse(0)) {
-                                throw unknownTopic(groupId);
-                            }
-                            Outcome outcome = new Outcome(error, denied, visible(context, offsets));
-                            return requireStable
-                                    ? rejectPending(context, outcome, group, wanted)
-                                    : outcome;
-                        });
+                .thenApply(group -> {
+                    GroupError error =
+                            group.ifConsumer()
+                                    .map(consumers -> checkMemberEpoch(consumers, requester))
+                                    .orElse(GroupError.NONE);
+                    if (error != GroupError.NONE) {
+                        return new Outcome(error, denied, List.of());
+                    }
+                    // Check this before selecting the offsets. In the other order, a topic
+                    // could be unknown during the selection and known by the time of the
+                    // check.
+                    boolean knowsTopics = knowsTopicsOf(group);
+                    List<PartitionOffset> offsets = select(group, wanted);
+                    if (!knowsTopics && offsets.size() < wanted.map(Set::size).orElse(0)) {
+                        throw unknownTopic(groupId);
+                    }
+                    Outcome outcome = new Outcome(error, denied, visible(context, offsets));
+                    return requireStable ? rejectPending(context, outcome, group, wanted) : outcome;
+                });
     }
 
     private List<PartitionOffset> selectStable(
@@ -406,11 +399,10 @@ public final class GroupOffsets {
             return GroupError.NONE;
         }
         return group.member(requester.member().memberId())
-                .map(
-                        member ->
-                                requester.epoch() <= member.epoch()
-                                        ? GroupError.NONE
-                                        : GroupError.STALE_MEMBER_EPOCH)
+                .map(member ->
+                        requester.epoch() <= member.epoch()
+                                ? GroupError.NONE
+                                : GroupError.STALE_MEMBER_EPOCH)
                 .orElse(GroupError.UNKNOWN_MEMBER_ID);
     }
 

@@ -195,10 +195,8 @@ public final class GroupPartitions {
     /** The offsets by topic name, sorted, without those of deleted topics. */
     List<PartitionOffset> named(Map<TopicIdPartition, CommittedOffset> offsets) {
         List<PartitionOffset> named = new ArrayList<>();
-        offsets.forEach(
-                (partition, committed) ->
-                        named(partition)
-                                .ifPresent(name -> named.add(offset(name, partition, committed))));
+        offsets.forEach((partition, committed) ->
+                named(partition).ifPresent(name -> named.add(offset(name, partition, committed))));
         named.sort(Comparator.comparing(PartitionOffset::partition));
         return named;
     }

@@ -95,22 +95,19 @@ final class NegativeOffsets {
         for (TopicIdPartition partition : wanted) {
             partitions
                     .leader(partition)
-                    .ifPresent(
-                            leader ->
-                                    byLeader.computeIfAbsent(leader, none -> new ArrayList<>())
-                                            .add(partition));
+                    .ifPresent(leader ->
+                            byLeader.computeIfAbsent(leader, none -> new ArrayList<>())
+                                    .add(partition));
         }
         Map<TopicIdPartition, Long> starts = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> lookups = new ArrayList<>();
-        byLeader.forEach(
-                (leader, led) -> {
-                    for (int from = 0; from < led.size(); from += LOOKUP_PARTITIONS_MAX) {
-                        int to = Math.min(led.size(), from + LOOKUP_PARTITIONS_MAX);
-                        lookups.add(
-                                lookUpAtLeader(leader, led.subList(from, to))
-                                        .thenAccept(starts::putAll));
-                    }
-                });
+        byLeader.forEach((leader, led) -> {
+            for (int from = 0; from < led.size(); from += LOOKUP_PARTITIONS_MAX) {
+                int to = Math.min(led.size(), from + LOOKUP_PARTITIONS_MAX);
+                lookups.add(
+                        lookUpAtLeader(leader, led.subList(from, to)).thenAccept(starts::putAll));
+            }
+        });
         return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
                 .handle((done, failure) -> starts);
     }
@@ -118,16 +115,15 @@ final class NegativeOffsets {
     private CompletableFuture<Map<TopicIdPartition, Long>> lookUpAtLeader(
             int leader, List<TopicIdPartition> led) {
         return leaders.find(leader, partitions.named(led))
-                .thenApply(
-                        found -> {
-                            Map<TopicIdPartition, Long> starts = new HashMap<>();
-                            for (TopicIdPartition partition : led) {
-                                partitions
-                                        .named(partition)
-                                        .map(found::get)
-                                        .ifPresent(start -> starts.put(partition, start));
-                            }
-                            return starts;
-                        });
+                .thenApply(found -> {
+                    Map<TopicIdPartition, Long> starts = new HashMap<>();
+                    for (TopicIdPartition partition : led) {
+                        partitions
+                                .named(partition)
+                                .map(found::get)
+                                .ifPresent(start -> starts.put(partition, start));
+                    }
+                    return starts;
+                });
     }
 }

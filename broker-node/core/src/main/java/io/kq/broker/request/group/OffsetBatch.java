@@ -73,36 +73,31 @@ final class OffsetBatch {
         return coordinator
                 .classic()
                 .commit(groupId, requester.member(), requester.epoch(), commits, retentionMillis)
-                .thenCompose(
-                        result ->
-                                result.error() == GroupError.NONE && !cleared.isEmpty()
-                                        ? coordinator
-                                                .submit(
-                                                        OffsetRemovals.unconditional(
-                                                                groupId, cleared))
-                                                .thenApply(done -> result)
-                                        : CompletableFuture.completedFuture(result));
+                .thenCompose(result ->
+                        result.error() == GroupError.NONE && !cleared.isEmpty()
+                                ? coordinator
+                                        .submit(OffsetRemovals.unconditional(groupId, cleared))
+                                        .thenApply(done -> result)
+                                : CompletableFuture.completedFuture(result));
     }
 
     /** Passes the offsets to a transaction, unless all are rejected. */
     CompletableFuture<GroupOffsets.Outcome> commit(GroupOffsets.InTransaction transaction) {
         return resolveNegativeOffsets()
-                .thenCompose(
-                        cleared -> {
-                            cleared.forEach(
-                                    partition ->
-                                            reject(
-                                                    nameOf(partition),
-                                                    GroupLimits.invalid(
-                                                            "offset",
-                                                            "A transaction cannot commit a negative"
-                                                                + " offset other than -2 until 'kq"
-                                                                + " cluster upgrade' has run.")));
-                            return commits.isEmpty()
-                                    ? CompletableFuture.completedFuture(
-                                            new CommitOutcome(GroupError.NONE, Map.of()))
-                                    : transaction.commit(commits);
-                        })
+                .thenCompose(cleared -> {
+                    cleared.forEach(partition ->
+                            reject(
+                                    nameOf(partition),
+                                    GroupLimits.invalid(
+                                            "offset",
+                                            "A transaction cannot commit a negative"
+                                                    + " offset other than -2 until 'kq"
+                                                    + " cluster upgrade' has run.")));
+                    return commits.isEmpty()
+                            ? CompletableFuture.completedFuture(
+                                    new CommitOutcome(GroupError.NONE, Map.of()))
+                            : transaction.commit(commits);
+                })
                 .thenApply(this::outcome);
     }
 
@@ -116,24 +111,21 @@ final class OffsetBatch {
         }
         Map<TopicIdPartition, Commit> earliest = new HashMap<>();
         Set<TopicIdPartition> cleared = new HashSet<>();
-        commits.forEach(
-                (partition, commit) -> {
-                    if (commit.offset() == CommittedOffset.EARLIEST) {
-                        earliest.put(partition, commit);
-                    } else if (commit.offset() < 0) {
-                        cleared.add(partition);
-                    }
-                });
+        commits.forEach((partition, commit) -> {
+            if (commit.offset() == CommittedOffset.EARLIEST) {
+                earliest.put(partition, commit);
+            } else if (commit.offset() < 0) {
+                cleared.add(partition);
+            }
+        });
         commits.values().removeIf(commit -> commit.offset() < 0);
         return negatives
                 .logStarts(earliest.keySet())
-                .thenApply(
-                        starts -> {
-                            earliest.forEach(
-                                    (partition, commit) ->
-                                            addAtStart(partition, commit, starts.get(partition)));
-                            return cleared;
-                        });
+                .thenApply(starts -> {
+                    earliest.forEach((partition, commit) ->
+                            addAtStart(partition, commit, starts.get(partition)));
+                    return cleared;
+                });
     }
 
     private void addAtStart(TopicIdPartition partition, Commit commit, @Nullable Long start) {
@@ -149,13 +141,12 @@ final class OffsetBatch {
     }
 
     private GroupOffsets.Outcome outcome(CommitOutcome result) {
-        names.forEach(
-                (partition, name) -> {
-                    RejectedException error = result.rejected().get(partition);
-                    if (error != null) {
-                        rejected.put(name, error);
-                    }
-                });
+        names.forEach((partition, name) -> {
+            RejectedException error = result.rejected().get(partition);
+            if (error != null) {
+                rejected.put(name, error);
+            }
+        });
         return new GroupOffsets.Outcome(result.error(), rejected, List.of());
     }
 }

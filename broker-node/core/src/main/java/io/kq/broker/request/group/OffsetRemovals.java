@@ -49,14 +49,13 @@ final class OffsetRemovals {
             BiPredicate<String, UUID> isSubscribed = subscriptions(group.group());
             Set<NamedPartition> kept = new HashSet<>();
             Set<TopicIdPartition> removed = new HashSet<>();
-            partitions.forEach(
-                    (name, partition) -> {
-                        if (isSubscribed.test(name.topic(), partition.topicId())) {
-                            kept.add(name);
-                        } else {
-                            removed.add(partition);
-                        }
-                    });
+            partitions.forEach((name, partition) -> {
+                if (isSubscribed.test(name.topic(), partition.topicId())) {
+                    kept.add(name);
+                } else {
+                    removed.add(partition);
+                }
+            });
             return new Decided<>(records(group, removed), kept, true);
         };
     }
@@ -72,18 +71,17 @@ final class OffsetRemovals {
         return (image, nowMillis) -> {
             GroupImage group = GroupAdmin.existing(image, groupId);
             BiPredicate<String, UUID> isSubscribed = subscriptions(group.group());
-            partitions.forEach(
-                    (name, partition) -> {
-                        if (isSubscribed.test(name.topic(), partition.topicId())) {
-                            throw new RejectedException(
-                                    ErrorCode.GROUP_NOT_EMPTY,
-                                    "A member of group '"
-                                            + groupId
-                                            + "' subscribes to topic '"
-                                            + name.topic()
-                                            + "'.");
-                        }
-                    });
+            partitions.forEach((name, partition) -> {
+                if (isSubscribed.test(name.topic(), partition.topicId())) {
+                    throw new RejectedException(
+                            ErrorCode.GROUP_NOT_EMPTY,
+                            "A member of group '"
+                                    + groupId
+                                    + "' subscribes to topic '"
+                                    + name.topic()
+                                    + "'.");
+                }
+            });
             Set<TopicIdPartition> stored = stored(group, Set.copyOf(partitions.values()));
             return new Decided<>(records(group, stored), stored);
         };

@@ -60,15 +60,14 @@ record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop 
     private static GroupPositions committedOffsets(GroupImage group, UUID topicId) {
         Map<Integer, GroupPositions.Offset> offsets = new HashMap<>();
         group.offsets()
-                .forEach(
-                        (id, at) -> {
-                            if (id.topicId().equals(topicId)) {
-                                offsets.put(
-                                        id.partition(),
-                                        new GroupPositions.Offset(
-                                                at.offset(), at.leaderEpoch(), at.metadata()));
-                            }
-                        });
+                .forEach((id, at) -> {
+                    if (id.topicId().equals(topicId)) {
+                        offsets.put(
+                                id.partition(),
+                                new GroupPositions.Offset(
+                                        at.offset(), at.leaderEpoch(), at.metadata()));
+                    }
+                });
         return new GroupPositions(group.group().id(), offsets, Map.of());
     }
 
@@ -85,23 +84,17 @@ record ShardPositions(CoordinatorLoop loop, ShareGroupOffsets queues, EventLoop 
         CompletableFuture<Map<TopicIdPartition, Optional<SharePosition>>> read =
                 queues.positions(group.id(), starts);
         timers.schedule(timeout, () -> read.complete(Map.of()));
-        return read.thenApply(
-                found -> {
-                    Map<Integer, SharePosition> positions = new HashMap<>();
-                    found.forEach(
-                            (id, at) ->
-                                    at.ifPresent(known -> positions.put(id.partition(), known)));
-                    boolean partial = positions.size() < starts.size();
-                    // If a leader does not respond, start at 0: repeating records is safer than
-                    // skipping them.
-                    starts.keySet()
-                            .forEach(
-                                    id ->
-                                            positions.putIfAbsent(
-                                                    id.partition(), SharePosition.at(0)));
-                    return KeptPositions.of(
-                            List.of(new GroupPositions(group.id(), Map.of(), positions)), partial);
-                });
+        return read.thenApply(found -> {
+            Map<Integer, SharePosition> positions = new HashMap<>();
+            found.forEach((id, at) -> at.ifPresent(known -> positions.put(id.partition(), known)));
+            boolean partial = positions.size() < starts.size();
+            // If a leader does not respond, start at 0: repeating records is safer than
+            // skipping them.
+            starts.keySet()
+                    .forEach(id -> positions.putIfAbsent(id.partition(), SharePosition.at(0)));
+            return KeptPositions.of(
+                    List.of(new GroupPositions(group.id(), Map.of(), positions)), partial);
+        });
     }
 
     @Override

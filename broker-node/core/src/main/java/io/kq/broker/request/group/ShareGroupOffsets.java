@@ -76,26 +76,16 @@ public final class ShareGroupOffsets {
             RequestContext context, String groupId, Optional<Set<NamedPartition>> wanted) {
         TopicChecks topics = TopicChecks.afterGroup(context, Operation.FETCH_OFFSETS, groupId);
         return read(context, groupId)
-                .exceptionallyCompose(
-                        failure ->
-                                Retries.rejection(failure)
-                                                .filter(
-                                                        error ->
-                                                                error.code()
-                                                                        == ErrorCode
-                                                                                .GROUP_NOT_FOUND)
-                                                .isPresent()
-                                        ? CompletableFuture.completedFuture(
-                                                ShareGroup.empty(groupId))
-                                        : CompletableFuture.failedFuture(failure))
-                .thenCompose(
-                        group ->
-                                offsets(context, topics, group, wanted)
-                                        .thenApply(
-                                                all ->
-                                                        all.stream()
-                                                                .map(one -> asInKafka(group, one))
-                                                                .toList()));
+                .exceptionallyCompose(failure ->
+                        Retries.rejection(failure)
+                                        .filter(error -> error.code() == ErrorCode.GROUP_NOT_FOUND)
+                                        .isPresent()
+                                ? CompletableFuture.completedFuture(ShareGroup.empty(groupId))
+                                : CompletableFuture.failedFuture(failure))
+                .thenCompose(group ->
+                        offsets(context, topics, group, wanted)
+                                .thenApply(all ->
+                                        all.stream().map(one -> asInKafka(group, one)).toList()));
     }
 
     /**
@@ -106,25 +96,21 @@ public final class ShareGroupOffsets {
             RequestContext context, String groupId) {
         context.require(Operation.FETCH_OFFSETS, Resource.group(groupId));
         return read(context, groupId)
-                .thenCompose(
-                        group -> {
-                            Map<TopicIdPartition, ShareStart> starts =
-                                    new HashMap<>(group.starts());
-                            starts.keySet().removeIf(id -> !isVisible(context, id));
-                            return positions(groupId, starts);
-                        });
+                .thenCompose(group -> {
+                    Map<TopicIdPartition, ShareStart> starts = new HashMap<>(group.starts());
+                    starts.keySet().removeIf(id -> !isVisible(context, id));
+                    return positions(groupId, starts);
+                });
     }
 
     CompletableFuture<Map<TopicIdPartition, Optional<SharePosition>>> positions(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return progress.positions(groupId, starts)
-                .thenApply(
-                        found -> {
-                            Map<TopicIdPartition, Optional<SharePosition>> all = new TreeMap<>();
-                            starts.keySet()
-                                    .forEach(id -> all.put(id, Optional.ofNullable(found.get(id))));
-                            return all;
-                        });
+                .thenApply(found -> {
+                    Map<TopicIdPartition, Optional<SharePosition>> all = new TreeMap<>();
+                    starts.keySet().forEach(id -> all.put(id, Optional.ofNullable(found.get(id))));
+                    return all;
+                });
     }
 
     private boolean isVisible(RequestContext context, TopicIdPartition id) {
@@ -139,14 +125,12 @@ public final class ShareGroupOffsets {
                 offset.startOffset() == 0
                         && offset.lag() == 0
                         && offset.topicId()
-                                .map(
-                                        id ->
-                                                group.starts()
-                                                        .get(
-                                                                new TopicIdPartition(
-                                                                        id,
-                                                                        offset.partition()
-                                                                                .partition())))
+                                .map(id ->
+                                        group.starts()
+                                                .get(
+                                                        new TopicIdPartition(
+                                                                id,
+                                                                offset.partition().partition())))
                                 .filter(start -> start.offset() == ShareStart.BY_CONFIG)
                                 .isPresent();
         return untouched
@@ -182,15 +166,11 @@ public final class ShareGroupOffsets {
             Optional<Set<NamedPartition>> wanted) {
         List<NamedPartition> named =
                 wanted.map(some -> some.stream().sorted().toList())
-                        .orElseGet(
-                                () ->
-                                        partitions.named(group.starts().keySet()).stream()
-                                                .filter(
-                                                        one ->
-                                                                context.mayDescribe(
-                                                                        Resource.topic(
-                                                                                one.topic())))
-                                                .toList());
+                        .orElseGet(() ->
+                                partitions.named(group.starts().keySet()).stream()
+                                        .filter(one ->
+                                                context.mayDescribe(Resource.topic(one.topic())))
+                                        .toList());
         Map<NamedPartition, ShareOffset> offsets = new TreeMap<>();
         Map<TopicIdPartition, NamedPartition> started = new HashMap<>();
         Map<TopicIdPartition, ShareStart> starts = new HashMap<>();
@@ -212,18 +192,13 @@ public final class ShareGroupOffsets {
             return CompletableFuture.completedFuture(List.copyOf(offsets.values()));
         }
         return progress.find(group.id(), starts)
-                .thenApply(
-                        positions -> {
-                            started.forEach(
-                                    (partition, name) ->
-                                            offsets.put(
-                                                    name,
-                                                    offset(
-                                                            name,
-                                                            partition.topicId(),
-                                                            positions.get(partition))));
-                            return List.copyOf(offsets.values());
-                        });
+                .thenApply(positions -> {
+                    started.forEach((partition, name) ->
+                            offsets.put(
+                                    name,
+                                    offset(name, partition.topicId(), positions.get(partition))));
+                    return List.copyOf(offsets.values());
+                });
     }
 
     /** The error for a partition whose leader did not respond. */
@@ -292,15 +267,14 @@ public final class ShareGroupOffsets {
                 TopicChecks.afterGroup(context, Operation.RESET_SHARE_OFFSETS, groupId);
         ShareReset reset = new ShareReset(groupId, new HashMap<>(), new HashMap<>(), false);
         Map<NamedPartition, RejectedException> rejected = new HashMap<>();
-        offsets.forEach(
-                (partition, offset) -> {
-                    try {
-                        topics.require(partition);
-                        add(partition, SharePosition.at(offset), reset);
-                    } catch (RejectedException error) {
-                        rejected.put(partition, error);
-                    }
-                });
+        offsets.forEach((partition, offset) -> {
+            try {
+                topics.require(partition);
+                add(partition, SharePosition.at(offset), reset);
+            } catch (RejectedException error) {
+                rejected.put(partition, error);
+            }
+        });
         return context.audited(
                 topics.change(offsets::toString, false),
                 () ->
@@ -374,19 +348,13 @@ public final class ShareGroupOffsets {
                 topics.change(topicNames::toString, false),
                 () ->
                         deleteAtCoordinator(context, groupId, valid)
-                                .thenApply(
-                                        deleted -> {
-                                            valid.stream()
-                                                    .filter(topic -> !deleted.contains(topic))
-                                                    .forEach(
-                                                            topic ->
-                                                                    rejected.put(
-                                                                            topic,
-                                                                            noOffsets(
-                                                                                    groupId,
-                                                                                    topic)));
-                                            return rejected;
-                                        }),
+                                .thenApply(deleted -> {
+                                    valid.stream()
+                                            .filter(topic -> !deleted.contains(topic))
+                                            .forEach(topic ->
+                                                    rejected.put(topic, noOffsets(groupId, topic)));
+                                    return rejected;
+                                }),
                 ShareGroupOffsets::auditResults);
     }
 

@@ -31,14 +31,12 @@ public record ShareGroupRequests(
                 (groupId, wanted) ->
                         CompletableFuture.completedFuture(
                                         RequestContext.internal("share starts", clock))
-                                .thenCompose(
-                                        context ->
-                                                router.callAnywhere(
-                                                        context,
-                                                        groupId,
-                                                        coordinator ->
-                                                                coordinator.starts(
-                                                                        groupId, wanted)));
+                                .thenCompose(context ->
+                                        router.callAnywhere(
+                                                context,
+                                                groupId,
+                                                coordinator ->
+                                                        coordinator.starts(groupId, wanted)));
         return new ShareGroupRequests(
                 new ShareGroupMembership(router, partitions, memberIds, settings),
                 new ShareGroupOffsets(router, partitions),

@@ -37,13 +37,11 @@ public interface ShareProgress {
     default CompletableFuture<Map<TopicIdPartition, SharePosition>> positions(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return find(groupId, starts)
-                .thenApply(
-                        found -> {
-                            Map<TopicIdPartition, SharePosition> positions = new HashMap<>();
-                            found.forEach(
-                                    (id, at) ->
-                                            positions.put(id, SharePosition.at(at.startOffset())));
-                            return positions;
-                        });
+                .thenApply(found -> {
+                    Map<TopicIdPartition, SharePosition> positions = new HashMap<>();
+                    found.forEach(
+                            (id, at) -> positions.put(id, SharePosition.at(at.startOffset())));
+                    return positions;
+                });
     }
 }

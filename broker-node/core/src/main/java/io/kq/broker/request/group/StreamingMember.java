@@ -177,12 +177,11 @@ public final class StreamingMember {
                                 coordinator
                                         .decisions()
                                         .released(member.groupId(), member.memberId(), version))
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        endAfterFailedRevocation(failure);
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                endAfterFailedRevocation(failure);
+                            }
+                        });
     }
 
     /**
@@ -193,10 +192,8 @@ public final class StreamingMember {
         Bugs.reportIfBug("Failed to revoke a member's partitions", failure);
         stream.fenced(
                 Retries.rejection(failure)
-                        .orElseGet(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.INTERNAL, failure.toString())));
+                        .orElseGet(() ->
+                                new RejectedException(ErrorCode.INTERNAL, failure.toString())));
         coordinator.onDisconnect(stream);
     }
 
@@ -230,16 +227,14 @@ public final class StreamingMember {
                                 .decisions()
                                 .commit(member.groupId(), member.memberId(), memberEpoch, commits),
                         stream)
-                .handle(
-                        (outcomes, failure) -> {
-                            if (outcomes != null) {
-                                names.forEach(
-                                        (partition, name) ->
-                                                outcomes.getOrDefault(partition, Optional.empty())
-                                                        .ifPresent(why -> rejected.put(name, why)));
-                            }
-                            return new Committed(rejected, Optional.ofNullable(failure));
-                        });
+                .handle((outcomes, failure) -> {
+                    if (outcomes != null) {
+                        names.forEach((partition, name) ->
+                                outcomes.getOrDefault(partition, Optional.empty())
+                                        .ifPresent(why -> rejected.put(name, why)));
+                    }
+                    return new Committed(rejected, Optional.ofNullable(failure));
+                });
     }
 
     /** Keeps the session alive; the coordinator responds on the stream. */

@@ -74,13 +74,12 @@ public final class StreamsGroups {
         requireValid(heartbeat);
         return members.heartbeat(
                         coordinator, heartbeat, settings.ofStreamsGroup().apply(member.groupId()))
-                .thenApply(
-                        reply -> {
-                            if (reply.problem().isPresent()) {
-                                createTopics(context, coordinator, member);
-                            }
-                            return reply;
-                        });
+                .thenApply(reply -> {
+                    if (reply.problem().isPresent()) {
+                        createTopics(context, coordinator, member);
+                    }
+                    return reply;
+                });
     }
 
     private static void authorize(RequestContext context, Topology topology) {
@@ -113,11 +112,10 @@ public final class StreamsGroups {
                 "must be given up before joining");
         heartbeat
                 .joining()
-                .ifPresent(
-                        joining -> {
-                            TopologyRules.requireValid(joining.topology());
-                            requireValid(joining.profile());
-                        });
+                .ifPresent(joining -> {
+                    TopologyRules.requireValid(joining.topology());
+                    requireValid(joining.profile());
+                });
     }
 
     private static void requireValid(StreamsProfile profile) {
@@ -131,11 +129,10 @@ public final class StreamsGroups {
                 "client_tags",
                 "must be at most " + CLIENT_TAGS_MAX);
         profile.clientTags()
-                .forEach(
-                        (key, value) -> {
-                            GroupLimits.name("client_tags", key);
-                            GroupLimits.name("client_tags", value);
-                        });
+                .forEach((key, value) -> {
+                    GroupLimits.name("client_tags", key);
+                    GroupLimits.name("client_tags", value);
+                });
     }
 
     /**
@@ -160,17 +157,14 @@ public final class StreamsGroups {
                                 context,
                                 member.groupId(),
                                 () -> layout(topology.get()).missingTopics())
-                        .thenCompose(
-                                error ->
-                                        error.map(text -> store(text, coordinator, member))
-                                                .orElse(CompletableFuture.completedFuture(false)))
-                        .whenComplete(
-                                (stored, failure) -> {
-                                    if (failure != null) {
-                                        Bugs.reportIfBug(
-                                                "Failed to create internal topics", failure);
-                                    }
-                                });
+                        .thenCompose(error ->
+                                error.map(text -> store(text, coordinator, member))
+                                        .orElse(CompletableFuture.completedFuture(false)))
+                        .whenComplete((stored, failure) -> {
+                            if (failure != null) {
+                                Bugs.reportIfBug("Failed to create internal topics", failure);
+                            }
+                        });
     }
 
     private static CompletableFuture<Boolean> store(
@@ -195,16 +189,15 @@ public final class StreamsGroups {
     public CompletableFuture<Described> describe(RequestContext context, String groupId) {
         context.require(Operation.DESCRIBE_GROUPS, Resource.group(groupId));
         return GroupAdmin.read(coordinators.requireLocal(groupId), groupId)
-                .thenApply(
-                        image -> {
-                            ConsumerGroup group =
-                                    image.ifConsumer()
-                                            .filter(one -> one.streams().isPresent())
-                                            .orElseThrow(() -> notAStreamsGroup(groupId));
-                            Topology topology = group.streams().orElseThrow().topology();
-                            requireVisible(context, topology);
-                            return new Described(group, topology, layout(topology));
-                        });
+                .thenApply(image -> {
+                    ConsumerGroup group =
+                            image.ifConsumer()
+                                    .filter(one -> one.streams().isPresent())
+                                    .orElseThrow(() -> notAStreamsGroup(groupId));
+                    Topology topology = group.streams().orElseThrow().topology();
+                    requireVisible(context, topology);
+                    return new Described(group, topology, layout(topology));
+                });
     }
 
     private static void requireVisible(RequestContext context, Topology topology) {

@@ -57,14 +57,13 @@ public final class StreamsTopics {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return creator.create(context, missing.get().stream().map(StreamsTopics::creation).toList())
-                .thenApply(
-                        errors -> {
-                            Optional<String> error = describe(errors);
-                            if (error.isEmpty()) {
-                                endAttempt(groupId);
-                            }
-                            return error;
-                        });
+                .thenApply(errors -> {
+                    Optional<String> error = describe(errors);
+                    if (error.isEmpty()) {
+                        endAttempt(groupId);
+                    }
+                    return error;
+                });
     }
 
     private static CreateTopic creation(InternalTopic topic) {

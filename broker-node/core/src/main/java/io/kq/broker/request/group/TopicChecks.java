@@ -54,12 +54,11 @@ final class TopicChecks {
     /** The audit entry for the group and the allowed topics. */
     Change change(Supplier<String> detail, boolean validateOnly) {
         List<Resource> resources = new ArrayList<>(List.of(group));
-        checked.forEach(
-                (topic, denial) -> {
-                    if (denial.isEmpty()) {
-                        resources.add(Resource.topic(topic));
-                    }
-                });
+        checked.forEach((topic, denial) -> {
+            if (denial.isEmpty()) {
+                resources.add(Resource.topic(topic));
+            }
+        });
         return new Change(operation, resources, detail, validateOnly);
     }
 }

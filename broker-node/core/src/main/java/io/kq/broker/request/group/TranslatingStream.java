@@ -79,17 +79,16 @@ final class TranslatingStream implements MemberStream {
             this.number = number;
             this.member = member;
             this.pending = pending;
-            committed.forEach(
-                    (partition, offset) -> {
-                        if (offset.offset() >= 0) {
-                            offsets.put(partition, offset);
-                        } else if (offset.offset() == CommittedOffset.EARLIEST) {
-                            // A placeholder until the lookup succeeds. Older clients ignore the
-                            // pending flag and start from it.
-                            offsets.put(partition, at(0, offset));
-                            unresolved.add(partition);
-                        }
-                    });
+            committed.forEach((partition, offset) -> {
+                if (offset.offset() >= 0) {
+                    offsets.put(partition, offset);
+                } else if (offset.offset() == CommittedOffset.EARLIEST) {
+                    // A placeholder until the lookup succeeds. Older clients ignore the
+                    // pending flag and start from it.
+                    offsets.put(partition, at(0, offset));
+                    unresolved.add(partition);
+                }
+            });
         }
 
         private static CommittedOffset at(long start, CommittedOffset offset) {
@@ -110,10 +109,8 @@ final class TranslatingStream implements MemberStream {
                 if (number != latestNumber) {
                     return;
                 }
-                starts.forEach(
-                        (partition, start) ->
-                                offsets.computeIfPresent(
-                                        partition, (same, offset) -> at(start, offset)));
+                starts.forEach((partition, start) ->
+                        offsets.computeIfPresent(partition, (same, offset) -> at(start, offset)));
                 if (unresolved.removeAll(starts.keySet()) || !sent) {
                     sent = true;
                     Set<TopicIdPartition> waiting = new HashSet<>(pending);

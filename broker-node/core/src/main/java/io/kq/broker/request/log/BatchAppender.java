@@ -154,12 +154,11 @@ public final class BatchAppender {
                 leader.validator().validate(append.batch(), resources.clock().epochMillis());
         return resources
                 .admit(leader, stored)
-                .thenRun(
-                        () -> {
-                            begin();
-                            add(leader, append, stored);
-                            end();
-                        });
+                .thenRun(() -> {
+                    begin();
+                    add(leader, append, stored);
+                    end();
+                });
     }
 
     /** Adds a batch that has passed all checks except those of the leader and its log. */

@@ -90,12 +90,8 @@ final class HeldBatches {
         var _ =
                 CompletableFuture.completedFuture(held)
                         .thenComposeAsync(this::checkAndAppend, workers)
-                        .whenComplete(
-                                (done, failure) ->
-                                        finish(
-                                                failure == null
-                                                        ? null
-                                                        : SchemaGate.rejection(failure)));
+                        .whenComplete((done, failure) ->
+                                finish(failure == null ? null : SchemaGate.rejection(failure)));
     }
 
     private CompletableFuture<Void> checkAndAppend(QueuedBatch held) {

@@ -48,27 +48,22 @@ public final class LastCommits {
         return resources
                 .registry()
                 .logOf(partition)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.NOT_READY,
-                                        "the log of " + partition + " is not open"));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.NOT_READY, "the log of " + partition + " is not open"));
     }
 
     private static void collect(
             PartitionLog log, Set<Long> producerIds, Set<TransactionMarker> found) {
         log.producers()
-                .forEach(
-                        (id, state) -> {
-                            ProducerState.LastMarker last = state.lastMarker();
-                            if (producerIds.contains(id)
-                                    && last != null
-                                    && state.lastBatches().isEmpty()) {
-                                read(log, last.offset())
-                                        .filter(TransactionMarker::commit)
-                                        .ifPresent(found::add);
-                            }
-                        });
+                .forEach((id, state) -> {
+                    ProducerState.LastMarker last = state.lastMarker();
+                    if (producerIds.contains(id) && last != null && state.lastBatches().isEmpty()) {
+                        read(log, last.offset())
+                                .filter(TransactionMarker::commit)
+                                .ifPresent(found::add);
+                    }
+                });
     }
 
     private static Optional<TransactionMarker> read(PartitionLog log, long offset) {

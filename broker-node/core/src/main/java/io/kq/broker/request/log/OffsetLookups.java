@@ -107,12 +107,11 @@ public final class OffsetLookups {
         }
         resources
                 .reads()
-                .lookUp(
-                        () -> {
-                            for (int i = 0; i < blocking.size() && !cancelled.getAsBoolean(); i++) {
-                                blocking.get(i).run();
-                            }
-                        });
+                .lookUp(() -> {
+                    for (int i = 0; i < blocking.size() && !cancelled.getAsBoolean(); i++) {
+                        blocking.get(i).run();
+                    }
+                });
     }
 
     private <T> CompletableFuture<T> onLeader(
@@ -138,17 +137,15 @@ public final class OffsetLookups {
      */
     private <T> CompletableFuture<T> retryAfterDownload(
             CompletableFuture<T> attempt, Supplier<T> lookup) {
-        return attempt.exceptionallyCompose(
-                failure -> {
-                    if (failure.getCause() instanceof RemoteMissException miss
-                            && !isCancelled.getAsBoolean()) {
-                        Executor threads = resources.reads()::lookUp;
-                        return retryAfterDownload(
-                                miss.ready().thenApplyAsync(ready -> lookup.get(), threads),
-                                lookup);
-                    }
-                    return CompletableFuture.failedFuture(failure);
-                });
+        return attempt.exceptionallyCompose(failure -> {
+            if (failure.getCause() instanceof RemoteMissException miss
+                    && !isCancelled.getAsBoolean()) {
+                Executor threads = resources.reads()::lookUp;
+                return retryAfterDownload(
+                        miss.ready().thenApplyAsync(ready -> lookup.get(), threads), lookup);
+            }
+            return CompletableFuture.failedFuture(failure);
+        });
     }
 
     /**

@@ -88,8 +88,7 @@ public final class ProducePipeline {
                 new PendingProduce(resources, rejectedSequences, context, command, delay);
         queue.add(request);
         if (!delay.isZero()) {
-            Future<?> _ =
-                    loop.schedule(this::processQueue, delay.toNanos(), TimeUnit.NANOSECONDS);
+            Future<?> _ = loop.schedule(this::processQueue, delay.toNanos(), TimeUnit.NANOSECONDS);
         } else if (!busy) {
             loop.execute(this::processQueue);
         }

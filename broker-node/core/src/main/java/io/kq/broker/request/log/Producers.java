@@ -78,10 +78,9 @@ public final class Producers {
                 resources
                         .registry()
                         .logOf(partition)
-                        .filter(
-                                log ->
-                                        !log.transactions().openTransactions().isEmpty()
-                                                && leads(partition))
+                        .filter(log ->
+                                !log.transactions().openTransactions().isEmpty()
+                                        && leads(partition))
                         .ifPresent(log -> addOpen(log, open));
             }
         }
@@ -103,19 +102,18 @@ public final class Producers {
         Map<Long, ProducerState> states = log.producers();
         log.transactions()
                 .openTransactions()
-                .forEach(
-                        (producerId, startOffset) -> {
-                            ProducerState state = states.get(producerId);
-                            if (state != null) {
-                                open.add(
-                                        new OpenTransaction(
-                                                log.partition(),
-                                                producerId,
-                                                state.epoch(),
-                                                state.coordinatorEpoch(),
-                                                startOffset));
-                            }
-                        });
+                .forEach((producerId, startOffset) -> {
+                    ProducerState state = states.get(producerId);
+                    if (state != null) {
+                        open.add(
+                                new OpenTransaction(
+                                        log.partition(),
+                                        producerId,
+                                        state.epoch(),
+                                        state.coordinatorEpoch(),
+                                        startOffset));
+                    }
+                });
     }
 
     /** Aborts one of {@link #openTransactions}. Completes when the marker is replicated. */
@@ -126,16 +124,14 @@ public final class Producers {
     private PartitionLog replica(PartitionRouter router, PartitionRef ref) {
         PartitionRoute route = router.route(ref);
         return ref.topicIn(resources.metadata().image())
-                .flatMap(
-                        topic ->
-                                resources
-                                        .registry()
-                                        .logOf(new TopicIdPartition(topic.id(), ref.partition())))
-                .orElseThrow(
-                        () ->
-                                route instanceof RemoteLeader leader
-                                        ? leader.notLeader()
-                                        : new RejectedException(
-                                                ErrorCode.NOT_READY, "the log is not open"));
+                .flatMap(topic ->
+                        resources
+                                .registry()
+                                .logOf(new TopicIdPartition(topic.id(), ref.partition())))
+                .orElseThrow(() ->
+                        route instanceof RemoteLeader leader
+                                ? leader.notLeader()
+                                : new RejectedException(
+                                        ErrorCode.NOT_READY, "the log is not open"));
     }
 }

@@ -87,20 +87,18 @@ public final class RecordDeletions {
         Supplier<String> detail =
                 () ->
                         deletions.stream()
-                                .map(
-                                        one ->
-                                                one.topic()
-                                                        + "-"
-                                                        + one.partition()
-                                                        + " before "
-                                                        + one.beforeOffset())
+                                .map(one ->
+                                        one.topic()
+                                                + "-"
+                                                + one.partition()
+                                                + " before "
+                                                + one.beforeOffset())
                                 .collect(Collectors.joining(", "));
         List<CompletableFuture<String>> outcomes =
                 results.stream()
-                        .map(
-                                one ->
-                                        one.withoutForwarding()
-                                                .handle((start, failure) -> Change.result(failure)))
+                        .map(one ->
+                                one.withoutForwarding()
+                                        .handle((start, failure) -> Change.result(failure)))
                         .toList();
         CompletableFuture<?> _ =
                 context.audited(

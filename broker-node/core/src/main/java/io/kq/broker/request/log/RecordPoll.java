@@ -78,7 +78,7 @@ public final class RecordPoll {
 
     /** The denial of a topic whose permission was revoked while the poll waited. Any thread. */
     @SuppressWarnings("ReferenceEquality")
-public Optional<RejectedException> revoked(String topic) {
+    public Optional<RejectedException> revoked(String topic) {
         return context.aclVersion() == aclVersion
                 ? Optional.empty()
                 : context.check(Operation.FETCH, Resource.topic(topic));

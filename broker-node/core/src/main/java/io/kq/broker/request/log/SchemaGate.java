@@ -102,11 +102,10 @@ final class SchemaGate {
             return CompletableFuture.completedFuture(true);
         }
         return attempt(rules.get(), batch, false)
-                .thenCompose(
-                        decided ->
-                                decided
-                                        ? CompletableFuture.completedFuture(true)
-                                        : afterRefresh(rules.get(), batch));
+                .thenCompose(decided ->
+                        decided
+                                ? CompletableFuture.completedFuture(true)
+                                : afterRefresh(rules.get(), batch));
     }
 
     private CompletableFuture<Boolean> afterRefresh(SchemaRules rules, BatchBytes batch) {
@@ -154,13 +153,12 @@ final class SchemaGate {
     /** The rejection for a failure of {@link #admit} or of the append after it. */
     static RejectedException rejection(Throwable failure) {
         return Retries.rejection(failure)
-                .orElseGet(
-                        () -> {
-                            Bugs.report("Failed to validate and append a batch", failure);
-                            return new RejectedException(
-                                            ErrorCode.INTERNAL, "a bug in kq; see the node's log")
-                                    .indefinite();
-                        });
+                .orElseGet(() -> {
+                    Bugs.report("Failed to validate and append a batch", failure);
+                    return new RejectedException(
+                                    ErrorCode.INTERNAL, "a bug in kq; see the node's log")
+                            .indefinite();
+                });
     }
 
     private boolean check(SchemaRules rules, BatchBytes batch, boolean refreshed, boolean brief) {

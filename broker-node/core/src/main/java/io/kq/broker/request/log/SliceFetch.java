@@ -137,7 +137,7 @@ public final class SliceFetch {
     }
 
     @SuppressWarnings("ReferenceEquality")
-private Result finish(List<SliceRead> polled) {
+    private Result finish(List<SliceRead> polled) {
         // The poll may have waited for minutes, during which a permission may have been revoked.
         PartitionRouter recheck =
                 context.aclVersion() == aclVersion

@@ -194,11 +194,10 @@ final class TransactionGate {
                         partition,
                         claim.verifyOnly(),
                         acceptsStale)
-                .thenApply(
-                        number -> {
-                            firstSequences.confirm(partition, leader.leaderEpoch(), header);
-                            return new AppendOrigin.Enlisted(number, sequenceMax, acceptsStale);
-                        });
+                .thenApply(number -> {
+                    firstSequences.confirm(partition, leader.leaderEpoch(), header);
+                    return new AppendOrigin.Enlisted(number, sequenceMax, acceptsStale);
+                });
     }
 
     private boolean finish(

@@ -85,9 +85,8 @@ final class DeadLetterReader {
     /** Where each partition continues: at its position, unless retention has passed that. */
     SortedMap<Integer, Long> starts(Map<Integer, Long> ends, Map<Integer, Commit> positions) {
         SortedMap<Integer, Long> starts = ends.isEmpty() ? new TreeMap<>() : log.starts(topic);
-        starts.replaceAll(
-                (partition, first) ->
-                        Math.max(first, positions.getOrDefault(partition, Commit.NONE).offset()));
+        starts.replaceAll((partition, first) ->
+                Math.max(first, positions.getOrDefault(partition, Commit.NONE).offset()));
         return starts;
     }
 
@@ -140,15 +139,14 @@ final class DeadLetterReader {
         return letter.copy()
                 .or(() -> inLastSource(letter))
                 .or(() -> inSource(letter))
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.NOT_FOUND,
-                                        "The dead letter holds no copy, and offset "
-                                                + letter.sourceOffset()
-                                                + " of "
-                                                + letter.source()
-                                                + " no longer exists."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.NOT_FOUND,
+                                "The dead letter holds no copy, and offset "
+                                        + letter.sourceOffset()
+                                        + " of "
+                                        + letter.source()
+                                        + " no longer exists."));
     }
 
     private Optional<BatchRecord> inSource(StoredLetter letter) {

@@ -86,15 +86,12 @@ public final class DeadLetterRequests implements AutoCloseable {
         return groups.offsets()
                 .describeEach(context.asInternal("redrive"), groupId, Optional.empty())
                 .thenApply(offsets -> new RedriveTargets(groupId, offsets))
-                .thenCompose(
-                        targets ->
-                                run(
-                                        context,
-                                        groupId,
-                                        log,
-                                        reader ->
-                                                new Redrive(owner, reader, targets, request)
-                                                        .run()));
+                .thenCompose(targets ->
+                        run(
+                                context,
+                                groupId,
+                                log,
+                                reader -> new Redrive(owner, reader, targets, request).run()));
     }
 
     private <T> CompletableFuture<T> run(

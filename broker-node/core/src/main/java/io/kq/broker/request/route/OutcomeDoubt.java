@@ -18,15 +18,12 @@ public final class OutcomeDoubt {
 
     public <A> CompletableFuture<A> watch(CompletableFuture<A> attempt) {
         inDoubt.incrementAndGet();
-        return attempt.whenComplete(
-                (response, failure) -> {
-                    if (failure != null
-                            && Retries.rejection(failure)
-                                    .filter(RejectedException::definite)
-                                    .isPresent()) {
-                        inDoubt.decrementAndGet();
-                    }
-                });
+        return attempt.whenComplete((response, failure) -> {
+            if (failure != null
+                    && Retries.rejection(failure).filter(RejectedException::definite).isPresent()) {
+                inDoubt.decrementAndGet();
+            }
+        });
     }
 
     /** After an attempt has succeeded: whether an earlier one may also have taken effect. */
@@ -36,12 +33,11 @@ public final class OutcomeDoubt {
 
     /** The request's result, with an indefinite error if an attempt was in doubt. */
     public <A> CompletableFuture<A> applyTo(CompletableFuture<A> result) {
-        return result.exceptionallyCompose(
-                failure ->
-                        failedFuture(
-                                Retries.rejection(failure)
-                                        .filter(error -> inDoubt.get() > 0)
-                                        .<Throwable>map(RejectedException::indefinite)
-                                        .orElse(failure)));
+        return result.exceptionallyCompose(failure ->
+                failedFuture(
+                        Retries.rejection(failure)
+                                .filter(error -> inDoubt.get() > 0)
+                                .<Throwable>map(RejectedException::indefinite)
+                                .orElse(failure)));
     }
 }

@@ -68,10 +68,8 @@ public final class AclAdmin {
                         "create "
                                 + text(
                                         operation.bindings().stream()
-                                                .map(
-                                                        binding ->
-                                                                binding.toLine()
-                                                                        .replace('\t', ' ')));
+                                                .map(binding ->
+                                                        binding.toLine().replace('\t', ' ')));
         return context.audited(
                 new Change(Operation.ALTER_ACLS, CLUSTER, detail, operation.validateOnly()),
                 () -> {
@@ -148,11 +146,9 @@ public final class AclAdmin {
         }
         NavigableSet<AclBinding> all = metadata.image().acls().bindings();
         return after.map(last -> all.tailSet(last, false)).orElse(all).stream()
-                .filter(
-                        binding ->
-                                filters.isEmpty()
-                                        || filters.stream()
-                                                .anyMatch(filter -> filter.test(binding)));
+                .filter(binding ->
+                        filters.isEmpty()
+                                || filters.stream().anyMatch(filter -> filter.test(binding)));
     }
 
     private static String text(Stream<String> items) {

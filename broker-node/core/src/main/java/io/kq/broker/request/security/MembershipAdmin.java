@@ -107,12 +107,8 @@ public final class MembershipAdmin {
                                 operation.added().stream()
                                         .map(one -> "add '" + one.user() + "' to " + one.group()),
                                 operation.removed().stream()
-                                        .map(
-                                                one ->
-                                                        "remove '"
-                                                                + one.user()
-                                                                + "' from "
-                                                                + one.group()))
+                                        .map(one ->
+                                                "remove '" + one.user() + "' from " + one.group()))
                         .limit(AUDITED_MAX)
                         .collect(Collectors.joining("; "));
     }

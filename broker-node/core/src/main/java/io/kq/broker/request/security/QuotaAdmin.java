@@ -86,16 +86,15 @@ public final class QuotaAdmin {
         Map<String, Optional<Double>> kept = new TreeMap<>();
         operation
                 .changes()
-                .forEach(
-                        (name, value) -> {
-                            if (QuotaKind.isByteRate(name) || QuotaKind.find(name).isEmpty()) {
-                                // It would round a fraction.
-                                QuotaDecisions.check(name, value);
-                                kept.put(name, value);
-                            } else if (value.isPresent()) {
-                                Capability.REQUEST_QUOTAS.require(version, "The quota " + name);
-                            }
-                        });
+                .forEach((name, value) -> {
+                    if (QuotaKind.isByteRate(name) || QuotaKind.find(name).isEmpty()) {
+                        // It would round a fraction.
+                        QuotaDecisions.check(name, value);
+                        kept.put(name, value);
+                    } else if (value.isPresent()) {
+                        Capability.REQUEST_QUOTAS.require(version, "The quota " + name);
+                    }
+                });
         return new AlterQuotas(operation.entity(), kept, operation.validateOnly());
     }
 
@@ -107,11 +106,10 @@ public final class QuotaAdmin {
 
     private static String detail(AlterQuotas operation) {
         return operation.changes().entrySet().stream()
-                .map(
-                        change ->
-                                change.getValue()
-                                        .map(rate -> change.getKey() + "=" + Quota.text(rate))
-                                        .orElse("delete " + change.getKey()))
+                .map(change ->
+                        change.getValue()
+                                .map(rate -> change.getKey() + "=" + Quota.text(rate))
+                                .orElse("delete " + change.getKey()))
                 .collect(Collectors.joining(", ", operation.entity() + ": ", ""));
     }
 }

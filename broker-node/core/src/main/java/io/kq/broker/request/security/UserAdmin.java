@@ -84,10 +84,9 @@ public final class UserAdmin {
 
     private static List<ScramCredentialInfo> describe(UsersImage users, String user) {
         return users.of(user).values().stream()
-                .map(
-                        credential ->
-                                new ScramCredentialInfo(
-                                        user, credential.mechanism(), credential.iterations()))
+                .map(credential ->
+                        new ScramCredentialInfo(
+                                user, credential.mechanism(), credential.iterations()))
                 .toList();
     }
 
@@ -132,10 +131,9 @@ public final class UserAdmin {
 
     private static String detail(AlterScramCredentials operation) {
         return operation.changes().entrySet().stream()
-                .map(
-                        change ->
-                                (change.getValue().isPresent() ? "set " : "delete ")
-                                        + change.getKey().saslName())
+                .map(change ->
+                        (change.getValue().isPresent() ? "set " : "delete ")
+                                + change.getKey().saslName())
                 .collect(Collectors.joining(", ", "user '" + operation.user() + "': ", ""));
     }
 }

@@ -40,11 +40,10 @@ public record BacklogPoll(
         var _ =
                 completedFuture(group.starts())
                         .thenCompose(starts -> leaders.find(group.id(), starts))
-                        .exceptionally(
-                                failure -> {
-                                    Bugs.reportIfBug("Failed to describe a share group", failure);
-                                    return Map.of();
-                                });
+                        .exceptionally(failure -> {
+                            Bugs.reportIfBug("Failed to describe a share group", failure);
+                            return Map.of();
+                        });
     }
 
     private List<ShareGroup> coordinated() {

@@ -175,14 +175,13 @@ final class LocalShares implements ShareNode, AutoCloseable {
             BiFunction<ShareKey, ShareStart, CompletableFuture<ShareBacklog>> call) {
         Map<TopicIdPartition, ShareDescription> found = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> lookups = new ArrayList<>();
-        starts.forEach(
-                (id, start) ->
-                        lookups.add(
-                                completedFuture(new ShareKey(groupId, id))
-                                        .thenCompose(key -> call.apply(key, start))
-                                        .thenApply(ShareDescription::of)
-                                        .exceptionally(ShareDescription::failed)
-                                        .thenAccept(one -> found.put(id, one))));
+        starts.forEach((id, start) ->
+                lookups.add(
+                        completedFuture(new ShareKey(groupId, id))
+                                .thenCompose(key -> call.apply(key, start))
+                                .thenApply(ShareDescription::of)
+                                .exceptionally(ShareDescription::failed)
+                                .thenAccept(one -> found.put(id, one))));
         return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
                 .thenApply(done -> found);
     }
@@ -192,16 +191,15 @@ final class LocalShares implements ShareNode, AutoCloseable {
         PartitionLeader leader = host.leader(host.topicName(id), id.partition(), id.topicId());
         return partitions
                 .describe(key, leader, start)
-                .thenApply(
-                        backlog -> {
-                            observed.observe(
-                                    key.groupId(),
-                                    leader,
-                                    host.group(key.groupId()),
-                                    backlog,
-                                    partitions.find(key).isPresent());
-                            return backlog;
-                        });
+                .thenApply(backlog -> {
+                    observed.observe(
+                            key.groupId(),
+                            leader,
+                            host.group(key.groupId()),
+                            backlog,
+                            partitions.find(key).isPresent());
+                    return backlog;
+                });
     }
 
     @Override
@@ -209,10 +207,9 @@ final class LocalShares implements ShareNode, AutoCloseable {
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         return PositionReads.merged(
                 starts.entrySet().stream()
-                        .map(
-                                one ->
-                                        completedFuture(new ShareKey(groupId, one.getKey()))
-                                                .thenCompose(key -> position(key, one.getValue())))
+                        .map(one ->
+                                completedFuture(new ShareKey(groupId, one.getKey()))
+                                        .thenCompose(key -> position(key, one.getValue())))
                         .toList());
     }
 
@@ -230,27 +227,23 @@ final class LocalShares implements ShareNode, AutoCloseable {
         observed.expire();
         holds.cleanUp();
         partitions.releaseDeparted(host.members());
-        partitions.cleanUp(
-                (groupId, ids) ->
-                        completedFuture(ids)
-                                .thenCompose(asked -> host.starts().find(groupId, asked))
-                                .thenApply(
-                                        starts -> {
-                                            ids.stream()
-                                                    .filter(id -> !starts.containsKey(id))
-                                                    .forEach(id -> forget(groupId, id));
-                                            return starts;
-                                        }));
+        partitions.cleanUp((groupId, ids) ->
+                completedFuture(ids)
+                        .thenCompose(asked -> host.starts().find(groupId, asked))
+                        .thenApply(starts -> {
+                            ids.stream()
+                                    .filter(id -> !starts.containsKey(id))
+                                    .forEach(id -> forget(groupId, id));
+                            return starts;
+                        }));
     }
 
     private void forget(String groupId, TopicIdPartition id) {
         host.metadata()
                 .image()
                 .topic(id.topicId())
-                .ifPresent(
-                        topic ->
-                                observed.forget(
-                                        groupId, new TopicPartition(topic.name(), id.partition())));
+                .ifPresent(topic ->
+                        observed.forget(groupId, new TopicPartition(topic.name(), id.partition())));
     }
 
     @Override
@@ -277,10 +270,8 @@ final class LocalShares implements ShareNode, AutoCloseable {
         PartitionLeader leader = host.leader(host.topicName(id), id.partition(), id.topicId());
         return host.starts()
                 .find(key.groupId(), Set.of(id))
-                .thenCompose(
-                        starts ->
-                                partitions.open(
-                                        key, leader, ShareRequests.startOf(key, starts), -1))
+                .thenCompose(starts ->
+                        partitions.open(key, leader, ShareRequests.startOf(key, starts), -1))
                 .thenAccept(share -> share.inheritedLocks().drop(unsent));
     }
 

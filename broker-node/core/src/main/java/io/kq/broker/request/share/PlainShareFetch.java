@@ -66,14 +66,13 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
         var unusedCancellation = result.whenComplete((done, failure) -> fetch.cancel(false));
         var _ =
                 fetch.thenCompose(fetched -> unpack(member, fetched, bytesMax))
-                        .whenComplete(
-                                (unpacked, failure) -> {
-                                    if (failure != null) {
-                                        result.completeExceptionally(failure);
-                                    } else if (!result.complete(unpacked)) {
-                                        giveBack(member, unpacked);
-                                    }
-                                });
+                        .whenComplete((unpacked, failure) -> {
+                            if (failure != null) {
+                                result.completeExceptionally(failure);
+                            } else if (!result.complete(unpacked)) {
+                                giveBack(member, unpacked);
+                            }
+                        });
         return result;
     }
 
@@ -93,12 +92,11 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
                     new Result(List.of(), fetched.lockDuration(), failure(fetched)));
         }
         return reads.unpack(budget -> unpack(member, fetched, bytesMax, budget))
-                .whenComplete(
-                        (result, failure) -> {
-                            if (failure != null) {
-                                fetched.giveBack();
-                            }
-                        });
+                .whenComplete((result, failure) -> {
+                    if (failure != null) {
+                        fetched.giveBack();
+                    }
+                });
     }
 
     private Result unpack(
@@ -133,12 +131,11 @@ public record PlainShareFetch(ShareRequests shares, PartitionReads reads) {
         if (!one.gaps().isEmpty()) {
             List<Acknowledgement> gaps =
                     one.gaps().stream()
-                            .map(
-                                    gap ->
-                                            new Acknowledgement(
-                                                    gap.firstOffset(),
-                                                    gap.lastOffset(),
-                                                    AcknowledgeType.GAP))
+                            .map(gap ->
+                                    new Acknowledgement(
+                                            gap.firstOffset(),
+                                            gap.lastOffset(),
+                                            AcknowledgeType.GAP))
                             .toList();
             // If this fails, a later fetch acquires the gaps again.
             var _ =

@@ -23,14 +23,13 @@ final class PositionReads {
         Map<TopicIdPartition, SharePosition> found = new ConcurrentSkipListMap<>();
         return CompletableFuture.allOf(
                         reads.stream()
-                                .map(
-                                        read ->
-                                                read.thenAccept(found::putAll)
-                                                        .exceptionally(
-                                                                Bugs.orSkip(
-                                                                        "Failed to read the"
-                                                                            + " position of a share"
-                                                                            + " group")))
+                                .map(read ->
+                                        read.thenAccept(found::putAll)
+                                                .exceptionally(
+                                                        Bugs.orSkip(
+                                                                "Failed to read the"
+                                                                        + " position of a share"
+                                                                        + " group")))
                                 .toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> SharePosition.limited(found, SharePosition.RANGES_MAX));
     }

@@ -36,15 +36,13 @@ record RoutedDirectory(ShareHost host, ShareRouter router) implements QueueHolds
     @Override
     public CompletableFuture<Long> startOffset(ShareKey key, ShareStart start) {
         return router.describe(key.groupId(), Map.of(key.partition(), start))
-                .thenApply(
-                        found -> {
-                            ShareDescription description =
-                                    requireNonNull(found.get(key.partition()));
-                            ShareBacklog backlog = description.backlog();
-                            if (backlog == null) {
-                                throw requireNonNull(description.failure());
-                            }
-                            return backlog.startOffset();
-                        });
+                .thenApply(found -> {
+                    ShareDescription description = requireNonNull(found.get(key.partition()));
+                    ShareBacklog backlog = description.backlog();
+                    if (backlog == null) {
+                        throw requireNonNull(description.failure());
+                    }
+                    return backlog.startOffset();
+                });
     }
 }

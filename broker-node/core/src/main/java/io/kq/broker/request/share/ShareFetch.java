@@ -48,17 +48,16 @@ final class ShareFetch {
         var _ =
                 poll.thenCompose(this::confirm)
                         .thenApply(this::finish)
-                        .whenComplete(
-                                (fetched, failure) -> {
-                                    if (failure != null) {
-                                        result.completeExceptionally(failure);
-                                        return;
-                                    }
-                                    sending.accept(fetched.reads());
-                                    if (!result.complete(fetched)) {
-                                        fetched.giveBack();
-                                    }
-                                });
+                        .whenComplete((fetched, failure) -> {
+                            if (failure != null) {
+                                result.completeExceptionally(failure);
+                                return;
+                            }
+                            sending.accept(fetched.reads());
+                            if (!result.complete(fetched)) {
+                                fetched.giveBack();
+                            }
+                        });
         return result;
     }
 
@@ -70,22 +69,20 @@ final class ShareFetch {
         for (SharePass.Taken one : taken) {
             checks.add(
                     one.confirmed(nowNanos)
-                            .handle(
-                                    (done, failure) ->
-                                            failure == null ? one : failed(one, failure)));
+                            .handle((done, failure) ->
+                                    failure == null ? one : failed(one, failure)));
         }
         return CompletableFuture.allOf(checks.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                checks.stream()
-                                        .map(CompletableFuture::join)
-                                        .map(this::reauthorized)
-                                        .toList());
+                .thenApply(done ->
+                        checks.stream()
+                                .map(CompletableFuture::join)
+                                .map(this::reauthorized)
+                                .toList());
     }
 
     /** Checks the permissions again, because one may have been revoked during a wait of minutes. */
     @SuppressWarnings("ReferenceEquality")
-private SharePass.Taken reauthorized(SharePass.Taken taken) {
+    private SharePass.Taken reauthorized(SharePass.Taken taken) {
         if (context.aclVersion() == aclVersion || taken.read().failure() != null) {
             return taken;
         }

@@ -165,29 +165,21 @@ public final class ShareRequests implements AutoCloseable {
         session.ifPresent(open -> open.onAcknowledging(acknowledgements));
         Map<TopicIdPartition, RejectedException> errors = new ConcurrentHashMap<>();
         List<CompletableFuture<?>> stored = new ArrayList<>(acknowledgements.size());
-        acknowledgements.forEach(
-                (id, ranges) ->
-                        stored.add(
-                                completedFuture(new ShareKey(groupId, id))
-                                        .thenCompose(key -> acknowledge(member, key, ranges))
-                                        .exceptionally(
-                                                failure -> {
-                                                    errors.put(id, Failures.rejection(failure));
-                                                    return null;
-                                                })));
+        acknowledgements.forEach((id, ranges) ->
+                stored.add(
+                        completedFuture(new ShareKey(groupId, id))
+                                .thenCompose(key -> acknowledge(member, key, ranges))
+                                .exceptionally(failure -> {
+                                    errors.put(id, Failures.rejection(failure));
+                                    return null;
+                                })));
         return CompletableFuture.allOf(stored.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done -> {
-                            pending.ifPresent(
-                                    counts ->
-                                            acknowledgements.forEach(
-                                                    (id, ranges) ->
-                                                            counts.onAcknowledged(
-                                                                    id,
-                                                                    ranges,
-                                                                    !errors.containsKey(id))));
-                            return errors;
-                        });
+                .thenApply(done -> {
+                    pending.ifPresent(counts ->
+                            acknowledgements.forEach((id, ranges) ->
+                                    counts.onAcknowledged(id, ranges, !errors.containsKey(id))));
+                    return errors;
+                });
     }
 
     private CompletableFuture<Void> acknowledge(
@@ -211,11 +203,10 @@ public final class ShareRequests implements AutoCloseable {
                 .find(key.groupId(), Set.of(key.partition()))
                 .thenCompose(
                         starts -> local.partitions().open(key, leader, startOf(key, starts), -1))
-                .thenCompose(
-                        share -> {
-                            requireOwner(member);
-                            return share.partition().acknowledge(memberId, ranges);
-                        });
+                .thenCompose(share -> {
+                    requireOwner(member);
+                    return share.partition().acknowledge(memberId, ranges);
+                });
     }
 
     /**
@@ -247,10 +238,8 @@ public final class ShareRequests implements AutoCloseable {
         return partitions.stream()
                 .flatMap(id -> local.partitions().stall(new ShareKey(groupId, id)).stream())
                 .findFirst()
-                .map(
-                        why ->
-                                new RejectedException(ErrorCode.LIMIT_EXCEEDED, why)
-                                        .with(STALLED, "true"));
+                .map(why ->
+                        new RejectedException(ErrorCode.LIMIT_EXCEEDED, why).with(STALLED, "true"));
     }
 
     /**
@@ -295,11 +284,10 @@ public final class ShareRequests implements AutoCloseable {
         context.require(Operation.DESCRIBE_TOPICS, Resource.topic(topic));
         return image().topic(topic)
                 .map(found -> local.holds().limitsOf(found, host.partitions().topicSettings()))
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.TOPIC_NOT_FOUND,
-                                        "Topic '" + topic + "' does not exist."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.TOPIC_NOT_FOUND,
+                                "Topic '" + topic + "' does not exist."));
     }
 
     /**
@@ -324,21 +312,16 @@ public final class ShareRequests implements AutoCloseable {
         return host.starts()
                 .find(groupId, partitions)
                 .thenCompose(starts -> local.router().describe(groupId, starts))
-                .thenApply(
-                        found -> {
-                            Map<TopicIdPartition, ShareDescription> all = new HashMap<>(found);
-                            partitions.forEach(
-                                    id ->
-                                            all.computeIfAbsent(
-                                                    id,
-                                                    absent ->
-                                                            ShareDescription.failed(
-                                                                    notAssigned(
-                                                                            new ShareKey(
-                                                                                    groupId,
-                                                                                    id)))));
-                            return all;
-                        });
+                .thenApply(found -> {
+                    Map<TopicIdPartition, ShareDescription> all = new HashMap<>(found);
+                    partitions.forEach(id ->
+                            all.computeIfAbsent(
+                                    id,
+                                    absent ->
+                                            ShareDescription.failed(
+                                                    notAssigned(new ShareKey(groupId, id)))));
+                    return all;
+                });
     }
 
     /**
@@ -383,16 +366,15 @@ public final class ShareRequests implements AutoCloseable {
     private static Map<TopicIdPartition, ShareProgress.Position> positions(
             Map<TopicIdPartition, ShareDescription> described) {
         Map<TopicIdPartition, ShareProgress.Position> positions = new HashMap<>();
-        described.forEach(
-                (id, description) -> {
-                    ShareBacklog known = description.backlog();
-                    if (known != null) {
-                        positions.put(
-                                id,
-                                new ShareProgress.Position(
-                                        known.startOffset(), known.leaderEpoch(), known.backlog()));
-                    }
-                });
+        described.forEach((id, description) -> {
+            ShareBacklog known = description.backlog();
+            if (known != null) {
+                positions.put(
+                        id,
+                        new ShareProgress.Position(
+                                known.startOffset(), known.leaderEpoch(), known.backlog()));
+            }
+        });
         return positions;
     }
 

@@ -111,21 +111,20 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     }
 
     private StateLane lane(int partition) {
-        return new StateLane(
-                commands -> {
-                    var call =
-                            tracked(
+        return new StateLane(commands -> {
+            var call =
+                    tracked(
+                            partition,
+                            atLeader(
+                                    ShareStateTopic.NAME,
                                     partition,
-                                    atLeader(
-                                            ShareStateTopic.NAME,
-                                            partition,
-                                            node -> node.apply(partition, commands)));
-                    // A read needs no commit, so its success must not hide writes that keep
-                    // failing.
-                    return commands.stream().allMatch(one -> one.kind() == StateCommand.Kind.READ)
-                            ? call
-                            : tracked(new Writes(partition), call);
-                });
+                                    node -> node.apply(partition, commands)));
+            // A read needs no commit, so its success must not hide writes that keep
+            // failing.
+            return commands.stream().allMatch(one -> one.kind() == StateCommand.Kind.READ)
+                    ? call
+                    : tracked(new Writes(partition), call);
+        });
     }
 
     private record Writes(int partition) {}
@@ -211,14 +210,13 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                 completedFuture(topic)
                                         .thenCompose(one -> host.topicCreator().apply(one)));
         return creation.whenComplete((created, failure) -> creations.remove(topic.name(), creation))
-                .thenRun(
-                        () -> {
-                            if (host.metadata().image().topic(topic.name()).isEmpty()) {
-                                throw new RejectedException(
-                                        ErrorCode.NOT_READY,
-                                        "Topic '" + topic.name() + "' is being created.");
-                            }
-                        });
+                .thenRun(() -> {
+                    if (host.metadata().image().topic(topic.name()).isEmpty()) {
+                        throw new RejectedException(
+                                ErrorCode.NOT_READY,
+                                "Topic '" + topic.name() + "' is being created.");
+                    }
+                });
     }
 
     /**
@@ -236,14 +234,11 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                         left ->
                                 completedFuture(id)
                                         .thenApply(host::topicName)
-                                        .thenCompose(
-                                                topic ->
-                                                        atLeader(
-                                                                topic,
-                                                                id.partition(),
-                                                                node ->
-                                                                        node.returnUnsent(
-                                                                                unsent))));
+                                        .thenCompose(topic ->
+                                                atLeader(
+                                                        topic,
+                                                        id.partition(),
+                                                        node -> node.returnUnsent(unsent))));
     }
 
     /**
@@ -258,18 +253,17 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
                                 leader -> call.apply(local),
                                 (nodeId, timeout) -> call.apply(host.nodes().apply(nodeId))),
                         TIMEOUT)
-                .exceptionally(
-                        failure -> {
-                            RejectedException error = Failures.rejection(failure);
-                            throw error.code().isUnknownPartition()
-                                            || error.code() == ErrorCode.DEADLINE_EXCEEDED
-                                    ? new RejectedException(
-                                            ErrorCode.NOT_READY,
-                                            error.getMessage(),
-                                            error.definite(),
-                                            Map.of())
-                                    : error;
-                        });
+                .exceptionally(failure -> {
+                    RejectedException error = Failures.rejection(failure);
+                    throw error.code().isUnknownPartition()
+                                    || error.code() == ErrorCode.DEADLINE_EXCEEDED
+                            ? new RejectedException(
+                                    ErrorCode.NOT_READY,
+                                    error.getMessage(),
+                                    error.definite(),
+                                    Map.of())
+                            : error;
+                });
     }
 
     /**
@@ -298,24 +292,16 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
 
         List<CompletableFuture<?>> calls = new ArrayList<>();
         byLeader(starts)
-                .forEach(
-                        (nodeId, led) ->
-                                calls.add(
-                                        call.apply(nodeOf(nodeId), led)
-                                                .thenAccept(found::putAll)
-                                                .exceptionally(
-                                                        failure -> {
-                                                            ShareDescription failed =
-                                                                    ShareDescription.failed(
-                                                                            failure);
-                                                            led.keySet()
-                                                                    .forEach(
-                                                                            id ->
-                                                                                    found.put(
-                                                                                            id,
-                                                                                            failed));
-                                                            return null;
-                                                        })));
+                .forEach((nodeId, led) ->
+                        calls.add(
+                                call.apply(nodeOf(nodeId), led)
+                                        .thenAccept(found::putAll)
+                                        .exceptionally(failure -> {
+                                            ShareDescription failed =
+                                                    ShareDescription.failed(failure);
+                                            led.keySet().forEach(id -> found.put(id, failed));
+                                            return null;
+                                        })));
         return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new))
                 .thenApply(done -> found);
     }
@@ -339,10 +325,8 @@ final class ShareRouter implements ShareStates, DeadLetterTopics {
     private Map<Integer, Map<TopicIdPartition, ShareStart>> byLeader(
             Map<TopicIdPartition, ShareStart> starts) {
         Map<Integer, Map<TopicIdPartition, ShareStart>> byLeader = new HashMap<>();
-        starts.forEach(
-                (id, start) ->
-                        byLeader.computeIfAbsent(leaderOf(id), node -> new HashMap<>())
-                                .put(id, start));
+        starts.forEach((id, start) ->
+                byLeader.computeIfAbsent(leaderOf(id), node -> new HashMap<>()).put(id, start));
         return byLeader;
     }
 

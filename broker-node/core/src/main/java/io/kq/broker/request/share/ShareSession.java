@@ -314,11 +314,10 @@ public final class ShareSession {
         PendingFetch entry = new PendingFetch(wait);
         pendingFetches.add(entry);
         var _ =
-                wait.whenComplete(
-                        (done, failure) -> {
-                            usedNanos = host.clock().nanoTime();
-                            pendingFetches.remove(entry);
-                        });
+                wait.whenComplete((done, failure) -> {
+                    usedNanos = host.clock().nanoTime();
+                    pendingFetches.remove(entry);
+                });
         if (ended) {
             wait.completeExceptionally(closed());
         }
@@ -362,14 +361,13 @@ public final class ShareSession {
         return new SharePass.Source(
                 source.partition(),
                 source.share()
-                        .thenCompose(
-                                share -> {
-                                    InheritedLocks locks = share.inheritedLocks();
-                                    if (pending.onFetch(source.partition(), share)) {
-                                        locks.repeatFor(key.memberId());
-                                    }
-                                    return locks.admit(fetchNanos).thenApply(done -> share);
-                                }));
+                        .thenCompose(share -> {
+                            InheritedLocks locks = share.inheritedLocks();
+                            if (pending.onFetch(source.partition(), share)) {
+                                locks.repeatFor(key.memberId());
+                            }
+                            return locks.admit(fetchNanos).thenApply(done -> share);
+                        }));
     }
 
     private CompletableFuture<LedShare> share(
@@ -400,29 +398,24 @@ public final class ShareSession {
             local.partitions().preload(shareKey, lookup.leader());
         }
         var _ =
-                starts.thenCompose(
-                                found ->
-                                        local.partitions()
-                                                .open(
-                                                        shareKey,
-                                                        lookup.leader(),
-                                                        ShareRequests.startOf(shareKey, found),
-                                                        lookup.highWatermark()))
-                        .whenComplete(
-                                (share, failure) -> {
-                                    if (failure == null) {
-                                        lookup.share().complete(share);
-                                    } else {
-                                        RejectedException error = Failures.rejection(failure);
-                                        host.timers()
-                                                .schedule(
-                                                        FAILURE_DELAY,
-                                                        () ->
-                                                                lookup.share()
-                                                                        .completeExceptionally(
-                                                                                error));
-                                    }
-                                });
+                starts.thenCompose(found ->
+                                local.partitions()
+                                        .open(
+                                                shareKey,
+                                                lookup.leader(),
+                                                ShareRequests.startOf(shareKey, found),
+                                                lookup.highWatermark()))
+                        .whenComplete((share, failure) -> {
+                            if (failure == null) {
+                                lookup.share().complete(share);
+                            } else {
+                                RejectedException error = Failures.rejection(failure);
+                                host.timers()
+                                        .schedule(
+                                                FAILURE_DELAY,
+                                                () -> lookup.share().completeExceptionally(error));
+                            }
+                        });
     }
 
     /**

@@ -42,15 +42,13 @@ record StateSweep(ShareHost host, LocalShares local) {
             int partition = i;
             collected = then(collected, () -> collect(partition, byGroup));
         }
-        return collected.thenCompose(
-                all -> {
-                    CompletableFuture<Void> swept = completedFuture(null);
-                    for (Map.Entry<String, Map<TopicIdPartition, StoredState>> group :
-                            byGroup.entrySet()) {
-                        swept = then(swept, () -> sweep(group.getKey(), group.getValue()));
-                    }
-                    return swept;
-                });
+        return collected.thenCompose(all -> {
+            CompletableFuture<Void> swept = completedFuture(null);
+            for (Map.Entry<String, Map<TopicIdPartition, StoredState>> group : byGroup.entrySet()) {
+                swept = then(swept, () -> sweep(group.getKey(), group.getValue()));
+            }
+            return swept;
+        });
     }
 
     /**
@@ -68,14 +66,10 @@ record StateSweep(ShareHost host, LocalShares local) {
         return local.states()
                 .of(host.leader(ShareStateTopic.NAME, partition, null))
                 .thenCompose(StatePartition::states)
-                .thenAccept(
-                        states ->
-                                states.forEach(
-                                        (key, state) ->
-                                                byGroup.computeIfAbsent(
-                                                                key.groupId(),
-                                                                group -> new HashMap<>())
-                                                        .put(key.partition(), state)));
+                .thenAccept(states ->
+                        states.forEach((key, state) ->
+                                byGroup.computeIfAbsent(key.groupId(), group -> new HashMap<>())
+                                        .put(key.partition(), state)));
     }
 
     private CompletableFuture<Void> sweep(
@@ -91,21 +85,20 @@ record StateSweep(ShareHost host, LocalShares local) {
             Map<TopicIdPartition, ShareStart> starts) {
         List<CompletableFuture<?>> work = new ArrayList<>();
         Map<TopicIdPartition, ShareStart> archiving = new HashMap<>();
-        states.forEach(
-                (id, state) -> {
-                    ShareStart start = starts.get(id);
-                    if (start == null
-                            || start.stateEpoch() > state.owner().stateEpoch()
-                            || host.metadata().image().topic(id.topicId()).isEmpty()) {
-                        work.add(
-                                local.router()
-                                        .apply(
-                                                StateCommand.delete(
-                                                        new ShareKey(groupId, id), state.owner())));
-                    } else if (isArchiving(state)) {
-                        archiving.put(id, start);
-                    }
-                });
+        states.forEach((id, state) -> {
+            ShareStart start = starts.get(id);
+            if (start == null
+                    || start.stateEpoch() > state.owner().stateEpoch()
+                    || host.metadata().image().topic(id.topicId()).isEmpty()) {
+                work.add(
+                        local.router()
+                                .apply(
+                                        StateCommand.delete(
+                                                new ShareKey(groupId, id), state.owner())));
+            } else if (isArchiving(state)) {
+                archiving.put(id, start);
+            }
+        });
         work.add(local.router().describe(groupId, archiving));
         return CompletableFuture.allOf(work.toArray(CompletableFuture[]::new));
     }

@@ -121,15 +121,14 @@ final class StateTopic {
                                             ShareStateTopic.NAME,
                                             Map.of(FLUSH, Optional.of(FSYNC)),
                                             false))
-                            .exceptionally(
-                                    failure -> {
-                                        throw new RejectedException(
-                                                ErrorCode.NOT_READY,
-                                                "Failed to set flush=fsync on "
-                                                        + ShareStateTopic.NAME
-                                                        + ": "
-                                                        + Failures.rejection(failure).getMessage());
-                                    });
+                            .exceptionally(failure -> {
+                                throw new RejectedException(
+                                        ErrorCode.NOT_READY,
+                                        "Failed to set flush=fsync on "
+                                                + ShareStateTopic.NAME
+                                                + ": "
+                                                + Failures.rejection(failure).getMessage());
+                            });
         }
         return change;
     }

@@ -75,26 +75,24 @@ final class UnacknowledgedRecords {
     /** Returns the overtaken records, and forgets them and those whose locks have expired. */
     synchronized Map<TopicIdPartition, OffsetRanges> onFetch(Duration lock, long nowNanos) {
         Map<TopicIdPartition, OffsetRanges> overtaken = new HashMap<>();
-        byOffset.forEach(
-                (id, sent) -> {
-                    sent.values().removeIf(one -> nowNanos - one.sentNanos() >= lock.toNanos());
-                    OffsetRanges offsets = removeOvertaken(sent);
-                    if (!offsets.isEmpty()) {
-                        overtaken.put(id, offsets);
-                    }
-                });
+        byOffset.forEach((id, sent) -> {
+            sent.values().removeIf(one -> nowNanos - one.sentNanos() >= lock.toNanos());
+            OffsetRanges offsets = removeOvertaken(sent);
+            if (!offsets.isEmpty()) {
+                overtaken.put(id, offsets);
+            }
+        });
         byOffset.values().removeIf(Map::isEmpty);
         return overtaken;
     }
 
     private OffsetRanges removeOvertaken(NavigableMap<Long, Response> sent) {
         OffsetRanges.Builder offsets = new OffsetRanges.Builder();
-        sent.forEach(
-                (offset, response) -> {
-                    if (isOvertaken(response)) {
-                        offsets.add(offset, offset + 1);
-                    }
-                });
+        sent.forEach((offset, response) -> {
+            if (isOvertaken(response)) {
+                offsets.add(offset, offset + 1);
+            }
+        });
         sent.values().removeIf(this::isOvertaken);
         return offsets.build();
     }

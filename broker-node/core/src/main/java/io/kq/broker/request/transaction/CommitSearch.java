@@ -53,10 +53,9 @@ public record CommitSearch(Nodes nodes) {
                 List<TopicIdPartition> some =
                         led.subList(from, Math.min(led.size(), from + PARTITIONS_PER_CALL));
                 all =
-                        all.thenCompose(
-                                before ->
-                                        nodes.findCommits(leader.getKey(), some, producerIds)
-                                                .thenApply(found -> union(before, found)));
+                        all.thenCompose(before ->
+                                nodes.findCommits(leader.getKey(), some, producerIds)
+                                        .thenApply(found -> union(before, found)));
             }
         }
         return all;

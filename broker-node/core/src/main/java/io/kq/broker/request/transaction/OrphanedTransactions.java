@@ -127,15 +127,14 @@ public final class OrphanedTransactions {
         }
         return log.markers()
                 .endAsUploaded(open, outcome.get())
-                .thenRun(
-                        () ->
-                                LOG.warn(
-                                        "{} an uploaded transaction whose marker was lost"
-                                                + " partition={} producerId={} firstOffset={}",
-                                        outcome.get().committed() ? "Committed" : "Aborted",
-                                        open.partition(),
-                                        open.producerId(),
-                                        open.firstOffset()));
+                .thenRun(() ->
+                        LOG.warn(
+                                "{} an uploaded transaction whose marker was lost"
+                                        + " partition={} producerId={} firstOffset={}",
+                                outcome.get().committed() ? "Committed" : "Aborted",
+                                open.partition(),
+                                open.producerId(),
+                                open.firstOffset()));
     }
 
     private void onNotEnded(OpenTransaction open, Throwable failure) {
@@ -164,13 +163,12 @@ public final class OrphanedTransactions {
                         .whenCompleteAsync(
                                 (commits, failure) -> {
                                     if (failure == null) {
-                                        orphans.forEach(
-                                                open ->
-                                                        end(
-                                                                open,
-                                                                commits.stream()
-                                                                        .filter(open::isCommittedBy)
-                                                                        .findAny()));
+                                        orphans.forEach(open ->
+                                                end(
+                                                        open,
+                                                        commits.stream()
+                                                                .filter(open::isCommittedBy)
+                                                                .findAny()));
                                     } else if (failureCount++ % FAILURES_PER_WARNING == 0) {
                                         LOG.warn(
                                                 "Transactions from before the restore stay open"
@@ -195,14 +193,13 @@ public final class OrphanedTransactions {
                                         commit.get().producerEpoch() != open.producerEpoch())
                         : completedFuture(open).thenCompose(log.producers()::abort);
         var _ =
-                ended.thenRun(
-                        () ->
-                                LOG.warn(
-                                        "{} a transaction from before the restore partition={}"
-                                                + " producerId={} firstOffset={}",
-                                        commit.isPresent() ? "Committed" : "Aborted",
-                                        open.partition(),
-                                        open.producerId(),
-                                        open.firstOffset()));
+                ended.thenRun(() ->
+                        LOG.warn(
+                                "{} a transaction from before the restore partition={}"
+                                        + " producerId={} firstOffset={}",
+                                commit.isPresent() ? "Committed" : "Aborted",
+                                open.partition(),
+                                open.producerId(),
+                                open.firstOffset()));
     }
 }

@@ -87,11 +87,9 @@ public final class TransactionAdmin {
     public CompletableFuture<Described> describe(RequestContext context, String id) {
         TransactionWrites.authorize(context, Operation.DESCRIBE_TRANSACTIONS, id);
         return router.describe(context, id)
-                .thenApply(
-                        found ->
-                                described(
-                                        context,
-                                        found.orElseThrow(() -> TransactionErrors.notFound(id))));
+                .thenApply(found ->
+                        described(
+                                context, found.orElseThrow(() -> TransactionErrors.notFound(id))));
     }
 
     private Described described(RequestContext context, Transaction transaction) {
@@ -101,10 +99,8 @@ public final class TransactionAdmin {
                 transaction.status(),
                 new GroupPartitions(router::image)
                         .named(all.partitions()).stream()
-                                .filter(
-                                        partition ->
-                                                context.mayDescribe(
-                                                        Resource.topic(partition.topic())))
+                                .filter(partition ->
+                                        context.mayDescribe(Resource.topic(partition.topic())))
                                 .toList(),
                 all.groups().stream()
                         .filter(group -> context.mayDescribe(Resource.group(group)))
@@ -150,17 +146,12 @@ public final class TransactionAdmin {
         if (router.image().cluster().supports(Capability.TRANSACTIONS)) {
             for (int shard : shards) {
                 done =
-                        done.thenCompose(
-                                previous ->
-                                        collect(context, shard, afterId, limit, selected, found));
+                        done.thenCompose(previous ->
+                                collect(context, shard, afterId, limit, selected, found));
             }
         }
-        return done.thenApply(
-                all ->
-                        found.stream()
-                                .sorted(Comparator.comparing(Listed::id))
-                                .limit(limit)
-                                .toList());
+        return done.thenApply(all ->
+                found.stream().sorted(Comparator.comparing(Listed::id)).limit(limit).toList());
     }
 
     /** Adds a shard's ids to {@code found} until it has none left or {@code wanted} are added. */

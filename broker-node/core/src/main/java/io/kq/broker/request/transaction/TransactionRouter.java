@@ -231,12 +231,11 @@ public final class TransactionRouter implements TransactionEnlister {
     private static Throwable forWriter(Throwable failure) {
         return Retries.rejection(failure)
                 .filter(error -> !error.definite() || error.code() == ErrorCode.DEADLINE_EXCEEDED)
-                .<Throwable>map(
-                        error ->
-                                new RejectedException(
-                                        ErrorCode.NOT_READY,
-                                        "The transaction coordinator is not available: "
-                                                + error.getMessage()))
+                .<Throwable>map(error ->
+                        new RejectedException(
+                                ErrorCode.NOT_READY,
+                                "The transaction coordinator is not available: "
+                                        + error.getMessage()))
                 .orElse(failure);
     }
 }

@@ -171,12 +171,11 @@ public final class TransactionWrites {
                         context,
                         consumer.groupId(),
                         sent)
-                .thenAccept(
-                        error -> {
-                            if (error != GroupError.NONE) {
-                                throw notOwner(consumer, error);
-                            }
-                        });
+                .thenAccept(error -> {
+                    if (error != GroupError.NONE) {
+                        throw notOwner(consumer, error);
+                    }
+                });
     }
 
     private GroupOffsets.InTransaction in(

@@ -127,19 +127,18 @@ class AdminOperationsTest {
     @Test
     void invalidReassignmentsFailAloneAndEachValidOneIsAppliedOnce() {
         List<Reassignment> applied = new ArrayList<>();
-        node.responder(
-                call -> {
-                    List<Reassignment> batch = ((AlterReplicas) call.operation()).reassignments();
-                    if (batch.stream().anyMatch(one -> one.partition().partition() % 7 == 0)) {
-                        call.response()
-                                .completeExceptionally(
-                                        new RejectedException(
-                                                ErrorCode.INVALID_REPLICA_ASSIGNMENT, "invalid"));
-                    } else {
-                        applied.addAll(batch);
-                        call.response().complete(new Applied<>(batch.size(), 0));
-                    }
-                });
+        node.responder(call -> {
+            List<Reassignment> batch = ((AlterReplicas) call.operation()).reassignments();
+            if (batch.stream().anyMatch(one -> one.partition().partition() % 7 == 0)) {
+                call.response()
+                        .completeExceptionally(
+                                new RejectedException(
+                                        ErrorCode.INVALID_REPLICA_ASSIGNMENT, "invalid"));
+            } else {
+                applied.addAll(batch);
+                call.response().complete(new Applied<>(batch.size(), 0));
+            }
+        });
         List<Reassignment> all = reassignments(30);
 
         List<Outcome<TopicPartition>> outcomes =
@@ -155,12 +154,11 @@ class AdminOperationsTest {
 
     @Test
     void reassignmentWithAnUnknownOutcomeIsNotSplitAndRepeated() {
-        node.responder(
-                call ->
-                        call.response()
-                                .completeExceptionally(
-                                        new RejectedException(ErrorCode.DEADLINE_EXCEEDED, "slow")
-                                                .indefinite()));
+        node.responder(call ->
+                call.response()
+                        .completeExceptionally(
+                                new RejectedException(ErrorCode.DEADLINE_EXCEEDED, "slow")
+                                        .indefinite()));
 
         List<Outcome<TopicPartition>> outcomes =
                 node.admin.partitions().reassignEach(root, reassignments(4), false).join();

@@ -101,12 +101,10 @@ class AutoCreationTest {
 
     @Test
     void withoutAControllerTheErrorIsRetriableAndTheNextLookupTriesAgain() {
-        node.responder(
-                call ->
-                        call.response()
-                                .completeExceptionally(
-                                        new RejectedException(
-                                                ErrorCode.QUORUM_LOST, "no majority")));
+        node.responder(call ->
+                call.response()
+                        .completeExceptionally(
+                                new RejectedException(ErrorCode.QUORUM_LOST, "no majority")));
         CompletableFuture<Map<String, RejectedException>> lookup = create(TestPolicy.ROOT, "a");
         node.pass(Duration.ofSeconds(3));
         assertThat(code(lookup.getNow(Map.of()), "a")).isEqualTo(ErrorCode.NO_LEADER);
@@ -164,15 +162,13 @@ class AutoCreationTest {
                         .mapToObj(i -> "t" + i)
                         .toArray(String[]::new);
         RejectedException full = new RejectedException(ErrorCode.LIMIT_EXCEEDED, "full");
-        node.responder(
-                call ->
-                        call.response()
-                                .complete(
-                                        new Applied<>(
-                                                Collections.nCopies(
-                                                        requested(call).size(),
-                                                        Outcome.failed(full)),
-                                                0)));
+        node.responder(call ->
+                call.response()
+                        .complete(
+                                new Applied<>(
+                                        Collections.nCopies(
+                                                requested(call).size(), Outcome.failed(full)),
+                                        0)));
 
         Map<String, RejectedException> errors = create(TestPolicy.ROOT, names).join();
 

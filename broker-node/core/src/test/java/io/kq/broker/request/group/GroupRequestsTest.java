@@ -88,11 +88,10 @@ class GroupRequestsTest {
                                 .leave(internal, "g", Collections.nCopies(10_000, absent))
                                 .join())
                 .hasSize(10_000);
-        assertThatThrownBy(
-                        () ->
-                                groups.classic()
-                                        .leave(internal, "g", Collections.nCopies(10_001, absent))
-                                        .join())
+        assertThatThrownBy(() ->
+                        groups.classic()
+                                .leave(internal, "g", Collections.nCopies(10_001, absent))
+                                .join())
                 .hasMessageContaining("10001 members; the maximum is 10000");
     }
 

@@ -27,9 +27,8 @@ class TopicPrefixTest {
                         Map.entry("(?i)orders", new TopicPrefix("", false)),
                         Map.entry("\\Qorders\\E", new TopicPrefix("", false)),
                         Map.entry("[ab]c", new TopicPrefix("", false)));
-        names.forEach(
-                (expression, expected) ->
-                        assertThat(TopicPrefix.of(expression)).as(expression).isEqualTo(expected));
+        names.forEach((expression, expected) ->
+                assertThat(TopicPrefix.of(expression)).as(expression).isEqualTo(expected));
     }
 
     @Test

@@ -105,11 +105,10 @@ class TranslatingStreamTest implements MemberStream {
             Map<TopicIdPartition, CommittedOffset> committed,
             Set<TopicIdPartition> pending) {
         Map<Integer, String> offsets = new TreeMap<>();
-        committed.forEach(
-                (partition, at) ->
-                        offsets.put(
-                                partition.partition(),
-                                at.offset() + (pending.contains(partition) ? " pending" : "")));
+        committed.forEach((partition, at) ->
+                offsets.put(
+                        partition.partition(),
+                        at.offset() + (pending.contains(partition) ? " pending" : "")));
         told.add("v" + member.version() + " " + offsets);
     }
 

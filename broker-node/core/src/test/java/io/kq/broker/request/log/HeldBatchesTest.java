@@ -61,10 +61,9 @@ class HeldBatchesTest implements Append.Listener {
 
     @Test
     void rejectedBatchReleasesItsHeap() {
-        hold(
-                task -> {
-                    throw new RejectedExecutionException();
-                });
+        hold(task -> {
+            throw new RejectedExecutionException();
+        });
 
         assertThat(rejections).containsExactly(ErrorCode.OVERLOADED);
         assertThat(heap.usedBytes()).isZero();

@@ -61,21 +61,19 @@ class FetchOrderTest {
 
     @Test
     void waitingForRecordsCostsNoPartitionItsTurn() {
-        assertEachIsServed(
-                turn -> {
-                    session("a").awaitRecords(root, partitions, WAIT_MAX).join();
-                    return fetch("a", partitions);
-                });
+        assertEachIsServed(turn -> {
+            session("a").awaitRecords(root, partitions, WAIT_MAX).join();
+            return fetch("a", partitions);
+        });
     }
 
     @Test
     void aNewMemberContinuesWhereTheOthersStopped() {
-        assertEachIsServed(
-                turn -> {
-                    TopicIdPartition served = fetch("new-" + turn, partitions);
-                    session("new-" + turn).close();
-                    return served;
-                });
+        assertEachIsServed(turn -> {
+            TopicIdPartition served = fetch("new-" + turn, partitions);
+            session("new-" + turn).close();
+            return served;
+        });
     }
 
     private void assertEachIsServed(IntFunction<TopicIdPartition> fetch) {

@@ -85,11 +85,10 @@ class PreloadTest {
         return node.shares
                 .session(new PlainShareFetch.Member(root, GROUP, member))
                 .fetch(root, List.of(jobs), one)
-                .thenApply(
-                        result -> {
-                            ShareRead read = result.reads().get(0);
-                            read.slice().close();
-                            return read.acquired().get(0).firstOffset();
-                        });
+                .thenApply(result -> {
+                    ShareRead read = result.reads().get(0);
+                    read.slice().close();
+                    return read.acquired().get(0).firstOffset();
+                });
     }
 }

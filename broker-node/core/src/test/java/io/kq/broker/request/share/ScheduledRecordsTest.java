@@ -88,15 +88,12 @@ class ScheduledRecordsTest {
 
     @Test
     void aRetryDelayNeedsAReleaseAndHasALimit() {
-        assertThatThrownBy(
-                        () ->
-                                node.shares.requireValidDelay(
-                                        new Acknowledgement(0, 0, ACCEPT, 0, 1)))
+        assertThatThrownBy(() ->
+                        node.shares.requireValidDelay(new Acknowledgement(0, 0, ACCEPT, 0, 1)))
                 .hasMessageContaining("Only a release");
-        assertThatThrownBy(
-                        () ->
-                                node.shares.requireValidDelay(
-                                        new Acknowledgement(0, 0, RELEASE, 0, 25 * HOUR)))
+        assertThatThrownBy(() ->
+                        node.shares.requireValidDelay(
+                                new Acknowledgement(0, 0, RELEASE, 0, 25 * HOUR)))
                 .hasMessageContaining("group.share.max.release.backoff.ms=86400000");
     }
 

@@ -76,11 +76,10 @@ class StaleFetchTest {
                         List.of(jobs),
                         new ShareFetchLimits(500, false, 1, 1 << 20, waitMax, true, true))
                 .orTimeout(1, TimeUnit.MINUTES)
-                .thenApply(
-                        result -> {
-                            assertThat(result.reads()).allMatch(read -> read.failure() == null);
-                            result.reads().forEach(read -> read.slice().close());
-                            return result.reads().stream().mapToLong(ShareRead::recordCount).sum();
-                        });
+                .thenApply(result -> {
+                    assertThat(result.reads()).allMatch(read -> read.failure() == null);
+                    result.reads().forEach(read -> read.slice().close());
+                    return result.reads().stream().mapToLong(ShareRead::recordCount).sum();
+                });
     }
 }

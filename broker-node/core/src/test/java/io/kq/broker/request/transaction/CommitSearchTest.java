@@ -48,9 +48,8 @@ class CommitSearchTest {
     void anUnavailablePartitionFailsTheSearch() {
         RejectedException down = new RejectedException(ErrorCode.UNREACHABLE, "down");
         assertThat(
-                        search(
-                                (node, partitions, ids) ->
-                                        node == 1 ? completedFuture(Set.of()) : failedFuture(down)))
+                        search((node, partitions, ids) ->
+                                node == 1 ? completedFuture(Set.of()) : failedFuture(down)))
                 .isCompletedExceptionally();
 
         metadata.lead("t", 1, PartitionImage.NO_LEADER, List.of(2));

@@ -94,9 +94,8 @@ public final class SeenMetadataFile {
         List<String> lines = new ArrayList<>();
         String term = seen.term().map(SeenMetadataFile::format).orElse("");
         lines.add(seen.sequence() + " " + seen.refused() + term);
-        topics.forEach(
-                (id, line) ->
-                        lines.add(line + (seen.topicsWithJobs().contains(id) ? " " + JOBS : "")));
+        topics.forEach((id, line) ->
+                lines.add(line + (seen.topicsWithJobs().contains(id) ? " " + JOBS : "")));
         try {
             file.write(lines);
         } catch (IOException e) {

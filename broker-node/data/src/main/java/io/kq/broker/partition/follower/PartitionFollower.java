@@ -345,18 +345,17 @@ public final class PartitionFollower implements Follower {
     /** Looks up the epoch in the local log on a file thread, because that may block. */
     @Override
     public void diverged(long generation, int leaderEpoch, int epoch, long endOffset) {
-        files.run(
-                () -> {
-                    EpochEnd localEnd = log.endOffsetForEpoch(epoch);
-                    step(
-                            new FollowerInput.Diverged(
-                                    generation,
-                                    leaderEpoch,
-                                    epoch,
-                                    endOffset,
-                                    localEnd.leaderEpoch(),
-                                    localEnd.endOffset()));
-                });
+        files.run(() -> {
+            EpochEnd localEnd = log.endOffsetForEpoch(epoch);
+            step(
+                    new FollowerInput.Diverged(
+                            generation,
+                            leaderEpoch,
+                            epoch,
+                            endOffset,
+                            localEnd.leaderEpoch(),
+                            localEnd.endOffset()));
+        });
     }
 
     @Override
@@ -448,36 +447,34 @@ public final class PartitionFollower implements Follower {
      * Changes the log on a file thread, and reports its new offsets to the core, even on failure.
      */
     private void changeLog(String operation, Runnable work) {
-        files.run(
-                () -> {
-                    checkPhase(Phase.TRUNCATING);
-                    try {
-                        work.run();
-                        LOG.info(
-                                "Aligned log with the leader change={} partition={} start={}"
-                                        + " end={}",
-                                operation,
-                                partition,
-                                log.logStartOffset(),
-                                log.logEndOffset());
-                    } catch (RejectedException e) {
-                        LOG.error(
-                                "Could not {} the log partition={} reason={} message={}",
-                                operation,
-                                partition,
-                                e.code(),
-                                e.getMessage());
-                        step(new FollowerInput.StorageHealth(true));
-                        Runnable restart = unfinishedRestart;
-                        if (restart != null && e.code() == ErrorCode.DISK_FULL) {
-                            // The old log is already deleted, so the replica has no usable log
-                            // until the restart is repeated.
-                            timers.schedule(RESTART_RETRY, () -> changeLog(operation, restart));
-                            return;
-                        }
-                    }
-                    step(new FollowerInput.LogChanged(endsOf(log)));
-                });
+        files.run(() -> {
+            checkPhase(Phase.TRUNCATING);
+            try {
+                work.run();
+                LOG.info(
+                        "Aligned log with the leader change={} partition={} start={}" + " end={}",
+                        operation,
+                        partition,
+                        log.logStartOffset(),
+                        log.logEndOffset());
+            } catch (RejectedException e) {
+                LOG.error(
+                        "Could not {} the log partition={} reason={} message={}",
+                        operation,
+                        partition,
+                        e.code(),
+                        e.getMessage());
+                step(new FollowerInput.StorageHealth(true));
+                Runnable restart = unfinishedRestart;
+                if (restart != null && e.code() == ErrorCode.DISK_FULL) {
+                    // The old log is already deleted, so the replica has no usable log
+                    // until the restart is repeated.
+                    timers.schedule(RESTART_RETRY, () -> changeLog(operation, restart));
+                    return;
+                }
+            }
+            step(new FollowerInput.LogChanged(endsOf(log)));
+        });
     }
 
     /**
@@ -487,15 +484,14 @@ public final class PartitionFollower implements Follower {
     private void replaceLog(String operation, long startOffset, Consumer<Runnable> work) {
         var _ =
                 files.producersAt(startOffset)
-                        .whenComplete(
-                                (producers, failure) -> {
-                                    if (producers == null) {
-                                        retryLater(failure);
-                                        return;
-                                    }
-                                    Runnable restart = () -> restartAt(startOffset, producers);
-                                    changeLog(operation, () -> work.accept(restart));
-                                });
+                        .whenComplete((producers, failure) -> {
+                            if (producers == null) {
+                                retryLater(failure);
+                                return;
+                            }
+                            Runnable restart = () -> restartAt(startOffset, producers);
+                            changeLog(operation, () -> work.accept(restart));
+                        });
     }
 
     /** Subscribes again after a backoff. The log is unchanged, so the change is requested again. */
@@ -568,7 +564,7 @@ public final class PartitionFollower implements Follower {
                 () -> state().fsync(),
                 new DurabilityWatch.Listener() {
                     @Override
-@SuppressWarnings("ReferenceEquality")
+                    @SuppressWarnings("ReferenceEquality")
                     public void onDurable(long endOffset) {
                         if (log == watched) {
                             step(new FollowerInput.BecameDurable(endOffset));
@@ -576,7 +572,7 @@ public final class PartitionFollower implements Follower {
                     }
 
                     @Override
-@SuppressWarnings("ReferenceEquality")
+                    @SuppressWarnings("ReferenceEquality")
                     public void onFailed(Throwable failure) {
                         LOG.debug("Could not flush log partition={}", partition, failure);
                         if (log == watched) {

@@ -43,11 +43,10 @@ public final class ProposalQueue implements Proposals {
     /** {@code callback} runs on the loop. */
     @Override
     public void propose(IsrProposal proposal, Consumer<Outcome> callback) {
-        loop.submit(
-                () -> {
-                    waiting.add(new Waiting(proposal, callback));
-                    maybeSend();
-                });
+        loop.submit(() -> {
+            waiting.add(new Waiting(proposal, callback));
+            maybeSend();
+        });
     }
 
     private void maybeSend() {
@@ -65,9 +64,8 @@ public final class ProposalQueue implements Proposals {
         var _ =
                 controller
                         .propose(epoch, batch.stream().map(Waiting::proposal).toList())
-                        .whenComplete(
-                                (results, failure) ->
-                                        loop.submit(() -> onResponse(batch, results, failure)));
+                        .whenComplete((results, failure) ->
+                                loop.submit(() -> onResponse(batch, results, failure)));
     }
 
     private void onResponse(

@@ -84,10 +84,8 @@ public final class SnapshotCodec {
         }
         addLocks(proto, locks.keySet(), snapshot.holders());
         if (ranges.stream().anyMatch(range -> range.losses().count() > 0)) {
-            ranges.forEach(
-                    range ->
-                            proto.addLosses(range.losses().count())
-                                    .addLosses(range.losses().strikes()));
+            ranges.forEach(range ->
+                    proto.addLosses(range.losses().count()).addLosses(range.losses().strikes()));
         }
         return proto;
     }

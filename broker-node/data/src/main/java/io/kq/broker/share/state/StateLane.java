@@ -44,11 +44,10 @@ public final class StateLane implements ShareStates {
     @Override
     public CompletableFuture<StoredState> apply(StateCommand command) {
         Pending pending = new Pending(command, new CompletableFuture<>());
-        serial.execute(
-                () -> {
-                    queue.add(pending);
-                    send();
-                });
+        serial.execute(() -> {
+            queue.add(pending);
+            send();
+        });
         return pending.result();
     }
 
@@ -69,9 +68,8 @@ public final class StateLane implements ShareStates {
         var _ =
                 completedFuture(sent.stream().map(Pending::command).toList())
                         .thenCompose(leader)
-                        .whenComplete(
-                                (results, failure) ->
-                                        serial.execute(() -> finish(sent, results, failure)));
+                        .whenComplete((results, failure) ->
+                                serial.execute(() -> finish(sent, results, failure)));
     }
 
     private void finish(

@@ -84,18 +84,17 @@ public final class StatePartition {
     private void load() {
         Map<String, byte[]> newest = new HashMap<>();
         Map<String, NavigableMap<Integer, byte[]>> newestPages = new HashMap<>();
-        log.replay(
-                (key, value) -> {
-                    String text = new String(key, UTF_8);
-                    PageKey.Parts page = PageKey.split(text);
-                    if (page == null) {
-                        newest.compute(text, (same, old) -> value);
-                    } else {
-                        newestPages
-                                .computeIfAbsent(page.shareText(), first -> new TreeMap<>())
-                                .compute(page.id(), (same, old) -> value);
-                    }
-                });
+        log.replay((key, value) -> {
+            String text = new String(key, UTF_8);
+            PageKey.Parts page = PageKey.split(text);
+            if (page == null) {
+                newest.compute(text, (same, old) -> value);
+            } else {
+                newestPages
+                        .computeIfAbsent(page.shareText(), first -> new TreeMap<>())
+                        .compute(page.id(), (same, old) -> value);
+            }
+        });
         newestPages.values().removeIf(Map::isEmpty);
         newestPages.forEach((text, own) -> pages.put(ShareKey.parse(text), own));
         newest.forEach((text, value) -> states.put(ShareKey.parse(text), StateCodec.state(value)));
@@ -158,11 +157,10 @@ public final class StatePartition {
             return completedFuture(results);
         }
         CompletableFuture<Void> committed = append(changes);
-        changes.forEach(
-                (key, state) -> {
-                    put(key, new StoredState(state.owner(), state.snapshot()));
-                    state.pages().forEach((id, page) -> putPage(new PageKey(key, id), page));
-                });
+        changes.forEach((key, state) -> {
+            put(key, new StoredState(state.owner(), state.snapshot()));
+            state.pages().forEach((id, page) -> putPage(new PageKey(key, id), page));
+        });
         return committed.thenApply(done -> results);
     }
 
@@ -305,21 +303,17 @@ public final class StatePartition {
     private CompletableFuture<Void> append(Map<ShareKey, StoredState> changes) {
         RecordBatchBuilder batch = new RecordBatchBuilder(STATE_BYTES);
         long now = clock.epochMillis();
-        changes.forEach(
-                (key, state) -> {
-                    state.pages()
-                            .forEach(
-                                    (id, page) ->
-                                            batch.append(
-                                                    now,
-                                                    new PageKey(key, id).text().getBytes(UTF_8),
-                                                    page.length == 0 ? null : page));
-                    StoredState own = new StoredState(state.owner(), state.snapshot());
-                    batch.append(
-                            now,
-                            key.text().getBytes(UTF_8),
-                            exists(own) ? StateCodec.bytes(own) : null);
-                });
+        changes.forEach((key, state) -> {
+            state.pages()
+                    .forEach((id, page) ->
+                            batch.append(
+                                    now,
+                                    new PageKey(key, id).text().getBytes(UTF_8),
+                                    page.length == 0 ? null : page));
+            StoredState own = new StoredState(state.owner(), state.snapshot());
+            batch.append(
+                    now, key.text().getBytes(UTF_8), exists(own) ? StateCodec.bytes(own) : null);
+        });
         return append(batch);
     }
 
@@ -360,12 +354,11 @@ public final class StatePartition {
     /** Rejects further commands and frees the memory. Idempotent. */
     public void close() {
         closed = true;
-        serial.execute(
-                () -> {
-                    memory.add(-heldBytes);
-                    heldBytes = 0;
-                    states.clear();
-                    pages.clear();
-                });
+        serial.execute(() -> {
+            memory.add(-heldBytes);
+            heldBytes = 0;
+            states.clear();
+            pages.clear();
+        });
     }
 }

@@ -43,10 +43,9 @@ class LogDeletionsTest {
         CompletableFuture<Void> work = new CompletableFuture<>();
         deletions.delete(stuck, work);
         CompletableFuture<?> end = deletions.end(stuck);
-        store.beforeDeleting(
-                () -> {
-                    throw new RejectedException(ErrorCode.STORAGE_FAULT, "cannot rename");
-                });
+        store.beforeDeleting(() -> {
+            throw new RejectedException(ErrorCode.STORAGE_FAULT, "cannot rename");
+        });
         work.complete(null);
 
         store.beforeDeleting(() -> {});

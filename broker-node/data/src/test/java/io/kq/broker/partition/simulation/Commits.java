@@ -37,7 +37,7 @@ final class Commits implements SimulatedQuorum.Listener {
     }
 
     @Override
-@SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings("ReferenceEquality")
     public void committed(MetadataBatch batch, MetadataImage before, MetadataImage after) {
         metadataTruth.committed(before, after);
         uncleanElectionEnabled = enablesUncleanElection(before) || enablesUncleanElection(after);
@@ -46,16 +46,15 @@ final class Commits implements SimulatedQuorum.Listener {
         } else {
             judgeElections(batch, before);
             batch.records()
-                    .forEach(
-                            record -> {
-                                if (record instanceof BrokerRegistered registered) {
-                                    world.node(registered.brokerId())
-                                            .registered(registered.incarnationId());
-                                    if (!registered.cleanShutdown()) {
-                                        world.sometimes(Sometimes.RESTARTED_UNCLEANLY);
-                                    }
-                                }
-                            });
+                    .forEach(record -> {
+                        if (record instanceof BrokerRegistered registered) {
+                            world.node(registered.brokerId())
+                                    .registered(registered.incarnationId());
+                            if (!registered.cleanShutdown()) {
+                                world.sometimes(Sometimes.RESTARTED_UNCLEANLY);
+                            }
+                        }
+                    });
         }
         for (BrokerImage broker : after.brokers().values()) {
             for (int p = 0; p < world.options().partitions(); p++) {
@@ -124,11 +123,9 @@ final class Commits implements SimulatedQuorum.Listener {
 
     private boolean isOrdered(MetadataBatch batch, int partition) {
         return batch.records().stream()
-                .anyMatch(
-                        record ->
-                                record instanceof RequestAnswered answer
-                                        && world.operator()
-                                                .hasOrdered(answer.requestId(), partition));
+                .anyMatch(record ->
+                        record instanceof RequestAnswered answer
+                                && world.operator().hasOrdered(answer.requestId(), partition));
     }
 
     /** Rule 25: it needs an operator or the config, and no clean candidate is up. */

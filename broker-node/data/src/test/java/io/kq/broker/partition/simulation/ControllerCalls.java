@@ -45,9 +45,8 @@ final class ControllerCalls implements ReplicaProbe {
                             }
                             CompletableFuture<?> _ =
                                     request.apply(world.quorum().voter(voter))
-                                            .whenComplete(
-                                                    (reply, failure) ->
-                                                            answer(id, reply, failure, handler));
+                                            .whenComplete((reply, failure) ->
+                                                    answer(id, reply, failure, handler));
                             world.quorum().run();
                         });
     }

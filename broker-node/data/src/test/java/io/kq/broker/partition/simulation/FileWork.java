@@ -20,12 +20,11 @@ final class FileWork {
 
     /** The work is dropped unless it is still {@code wanted} when its turn comes. */
     void add(int millisMax, BooleanSupplier wanted, Runnable work) {
-        queue.add(
-                () -> {
-                    if (wanted.getAsBoolean()) {
-                        work.run();
-                    }
-                });
+        queue.add(() -> {
+            if (wanted.getAsBoolean()) {
+                work.run();
+            }
+        });
         // Now and then the threads are busy, long enough for other faults to strike meanwhile.
         int most = world.random().nextInt(10) == 0 ? millisMax + 300 : millisMax;
         later.accept(1 + world.random().nextInt(most), () -> queue.remove().run());

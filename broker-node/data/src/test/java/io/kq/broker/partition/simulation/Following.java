@@ -161,11 +161,10 @@ final class Following {
             ports.cutting(replica, cut.endOffset(), divergedAfter);
             change(() -> log.cut(cut.endOffset()));
         } else if (effect instanceof Restart restart) {
-            change(
-                    () -> {
-                        log.restart(restart.startOffset());
-                        log.mark(HistoryMark.following(restart.leaderEpoch()));
-                    });
+            change(() -> {
+                log.restart(restart.startOffset());
+                log.mark(HistoryMark.following(restart.leaderEpoch()));
+            });
         } else if (effect instanceof SaveMark save) {
             change(() -> log.mark(HistoryMark.following(save.leaderEpoch())));
         } else if (effect instanceof DeleteBefore deletion) {
@@ -197,15 +196,14 @@ final class Following {
 
     private void change(Runnable work) {
         changingFor = state.leader().exists() ? state.leader() : FollowedLeader.UNKNOWN;
-        replica.changeFiles(
-                () -> {
-                    work.run();
-                    replica.ports().logChanged(replica);
-                    input(new FollowerInput.LogChanged(replica.log().ends()));
-                    if (replica.fsync()) {
-                        replica.ports().flush(replica);
-                    }
-                });
+        replica.changeFiles(() -> {
+            work.run();
+            replica.ports().logChanged(replica);
+            input(new FollowerInput.LogChanged(replica.log().ends()));
+            if (replica.fsync()) {
+                replica.ports().flush(replica);
+            }
+        });
     }
 
     private void take(Batches pushed) {

@@ -17,7 +17,7 @@ public final class MetadataTruth {
     private final Map<Leadership, Integer> leaders = new HashMap<>();
 
     @SuppressWarnings("ReferenceEquality")
-public void committed(MetadataImage before, MetadataImage after) {
+    public void committed(MetadataImage before, MetadataImage after) {
         if (before.topics() == after.topics() && before.brokers() == after.brokers()) {
             return;
         }

@@ -238,11 +238,10 @@ final class Nemesis {
         boolean second = !oneWay || !first;
         network.cut(a, b, network.isCut(a, b) || first);
         network.cut(b, a, network.isCut(b, a) || second);
-        later(
-                () -> {
-                    network.cut(a, b, false);
-                    network.cut(b, a, false);
-                });
+        later(() -> {
+            network.cut(a, b, false);
+            network.cut(b, a, false);
+        });
     }
 
     private void cutController(Fault fault, int node) {
@@ -293,13 +292,12 @@ final class Nemesis {
         SimulatedProcess process = node.process();
         if (process != null) {
             process.wantToStop();
-            later(
-                    () -> {
-                        if (!node.isRunning() && faults.contains(Fault.RESTORED_VOLUME)) {
-                            node.copyVolume();
-                        }
-                        start(node);
-                    });
+            later(() -> {
+                if (!node.isRunning() && faults.contains(Fault.RESTORED_VOLUME)) {
+                    node.copyVolume();
+                }
+                start(node);
+            });
         }
     }
 

@@ -262,25 +262,23 @@ public final class Replica {
             return true;
         }
         aligning = true;
-        changeFiles(
-                () -> {
-                    log.restart(tier.endOffset());
-                    log.mark(HistoryMark.reaching(leaderEpoch));
-                    carried = carried.withoutLog();
-                    aligning = false;
-                    ports.restartedAtTier(this);
-                });
+        changeFiles(() -> {
+            log.restart(tier.endOffset());
+            log.mark(HistoryMark.reaching(leaderEpoch));
+            carried = carried.withoutLog();
+            aligning = false;
+            ports.restartedAtTier(this);
+        });
         return false;
     }
 
     private void saveMark(int leaderEpoch) {
         marking = true;
         carried = carried.triedMark(leaderEpoch);
-        changeFiles(
-                () -> {
-                    tryToMark(leaderEpoch);
-                    marking = false;
-                });
+        changeFiles(() -> {
+            tryToMark(leaderEpoch);
+            marking = false;
+        });
     }
 
     private void tryToMark(int leaderEpoch) {

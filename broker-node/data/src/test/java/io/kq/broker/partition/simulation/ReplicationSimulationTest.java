@@ -187,13 +187,8 @@ class ReplicationSimulationTest {
                 EnumSet.of(Fault.UNCLEAN_ELECTION, Fault.KILL, Fault.ISOLATE, Fault.SLOW_NETWORK);
 
         assertThatNoException()
-                .isThrownBy(
-                        () ->
-                                Schedules.run(
-                                        seed,
-                                        Rules.STANDARD,
-                                        focus,
-                                        new EnumMap<>(Sometimes.class)));
+                .isThrownBy(() ->
+                        Schedules.run(seed, Rules.STANDARD, focus, new EnumMap<>(Sometimes.class)));
     }
 
     @Test

@@ -394,9 +394,8 @@ final class SimulatedProcess extends CheckedPorts {
                 to ->
                         to.controller
                                 .submit(Optional.empty(), operation)
-                                .whenComplete(
-                                        (answers, failure) ->
-                                                ProposalAnswers.judged(truth, proposal, failure)),
+                                .whenComplete((answers, failure) ->
+                                        ProposalAnswers.judged(truth, proposal, failure)),
                 (answers, failure) -> {
                     Outcome outcome = ProposalAnswers.outcome(answers, failure);
                     world.proposalAnswered(replica, proposal, outcome);

@@ -125,10 +125,9 @@ final class SmallQuorum {
     boolean judge(int leader, io.kq.broker.partition.core.leader.IsrProposal proposal) {
         List<io.kq.metadata.decision.IsrProposal.Member> members =
                 proposal.members().stream()
-                        .map(
-                                m ->
-                                        new io.kq.metadata.decision.IsrProposal.Member(
-                                                m.replica(), m.brokerEpoch()))
+                        .map(m ->
+                                new io.kq.metadata.decision.IsrProposal.Member(
+                                        m.replica(), m.brokerEpoch()))
                         .toList();
         AlterIsr operation =
                 new AlterIsr(

@@ -51,10 +51,8 @@ class StatePartitionTest implements StatePartition.Log {
 
     @Override
     public void replay(BiConsumer<byte[], byte @Nullable []> target) {
-        batches.forEach(
-                batch ->
-                        batch.forEach(
-                                one -> target.accept(requireNonNull(one.key()), one.value())));
+        batches.forEach(batch ->
+                batch.forEach(one -> target.accept(requireNonNull(one.key()), one.value())));
     }
 
     @Override
@@ -145,9 +143,8 @@ class StatePartitionTest implements StatePartition.Log {
         List<CompletableFuture<StoredState>> results = reads.stream().map(states::apply).toList();
         commit.complete(null);
         assertThat(results)
-                .allMatch(
-                        result ->
-                                result.getNow(StoredState.NONE).snapshot().length == large.length);
+                .allMatch(result ->
+                        result.getNow(StoredState.NONE).snapshot().length == large.length);
     }
 
     @Test

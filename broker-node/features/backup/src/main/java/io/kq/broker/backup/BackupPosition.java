@@ -77,14 +77,13 @@ record BackupPosition(StoredBackups backups) {
     private static String format(HistoryPoint point) {
         return point.sequence()
                 + point.term()
-                        .map(
-                                term ->
-                                        " "
-                                                + term.term()
-                                                + " "
-                                                + term.firstSequence()
-                                                + " "
-                                                + term.startedAtMillis())
+                        .map(term ->
+                                " "
+                                        + term.term()
+                                        + " "
+                                        + term.firstSequence()
+                                        + " "
+                                        + term.startedAtMillis())
                         .orElse("");
     }
 

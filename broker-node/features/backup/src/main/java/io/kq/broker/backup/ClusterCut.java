@@ -54,12 +54,11 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         requireAll(without(offline, all), starts);
         // Lost segments are no deletion, and the backup may be their only copy.
         starts.entrySet()
-                .removeIf(
-                        start ->
-                                start.getValue()
-                                        <= before.partition(start.getKey())
-                                                .orElseThrow()
-                                                .lostBeforeOffset());
+                .removeIf(start ->
+                        start.getValue()
+                                <= before.partition(start.getKey())
+                                        .orElseThrow()
+                                        .lostBeforeOffset());
 
         source.coordinate(new CutStep(Phase.WATCH, id, holdMax));
         Map<String, Group> groups = new TreeMap<>();
@@ -153,10 +152,9 @@ record ClusterCut(CutSource source, long id, Duration holdMax) {
         return image.topics().values().stream()
                 .filter(topic -> image.tierMode(topic).uploads(topic.configs()))
                 .filter(filter)
-                .flatMap(
-                        topic ->
-                                IntStream.range(0, topic.partitions().size())
-                                        .mapToObj(index -> new TopicIdPartition(topic.id(), index)))
+                .flatMap(topic ->
+                        IntStream.range(0, topic.partitions().size())
+                                .mapToObj(index -> new TopicIdPartition(topic.id(), index)))
                 .toList();
     }
 

@@ -152,16 +152,15 @@ public final class ClusterExport implements BackupSource {
         Map<TopicIdPartition, Offset> offsets = new HashMap<>();
         for (PartitionOffset at : committed) {
             resolve(at.partition(), at.topicId(), topicIds)
-                    .ifPresent(
-                            partition ->
-                                    offsets.put(
-                                            partition,
-                                            new Offset(
-                                                    at.offset(),
-                                                    at.leaderEpoch(),
-                                                    at.metadata(),
-                                                    at.committedAtMillis(),
-                                                    at.author().text())));
+                    .ifPresent(partition ->
+                            offsets.put(
+                                    partition,
+                                    new Offset(
+                                            at.offset(),
+                                            at.leaderEpoch(),
+                                            at.metadata(),
+                                            at.committedAtMillis(),
+                                            at.author().text())));
         }
         return offsets;
     }

@@ -27,11 +27,10 @@ public final class Coverage {
     /** Whether its cluster had {@code remote.backup.enable}. */
     public static boolean backsUp(ClusterBackup backup) {
         return backup.rules().brokerSettings().stream()
-                .anyMatch(
-                        setting ->
-                                setting.brokerId() == BrokerSetting.ALL
-                                        && setting.name().equals(TierMode.BACKUP_SETTING)
-                                        && Boolean.parseBoolean(setting.value()));
+                .anyMatch(setting ->
+                        setting.brokerId() == BrokerSetting.ALL
+                                && setting.name().equals(TierMode.BACKUP_SETTING)
+                                && Boolean.parseBoolean(setting.value()));
     }
 
     public static TierMode modeOf(Topic topic, ClusterBackup backup) {
@@ -52,12 +51,9 @@ public final class Coverage {
     public static boolean isCovered(ClusterBackup earlier, ClusterBackup now) {
         return recordsLogEnds(earlier)
                 && uploadingInBoth(earlier, now)
-                        .allMatch(
-                                partition ->
-                                        earlier.tiers()
-                                                        .logEnds()
-                                                        .getOrDefault(partition, Long.MAX_VALUE)
-                                                <= uploadedEnd(partition, now));
+                        .allMatch(partition ->
+                                earlier.tiers().logEnds().getOrDefault(partition, Long.MAX_VALUE)
+                                        <= uploadedEnd(partition, now));
     }
 
     /** Whether further uploads can cover it: no partition was offline when it was taken. */
@@ -70,11 +66,9 @@ public final class Coverage {
     public static Stream<TopicIdPartition> uploading(ClusterBackup backup) {
         return backup.topics().stream()
                 .filter(topic -> uploads(topic, backup))
-                .flatMap(
-                        topic ->
-                                IntStream.range(0, topic.partitions().size())
-                                        .mapToObj(
-                                                index -> new TopicIdPartition(topic.id(), index)));
+                .flatMap(topic ->
+                        IntStream.range(0, topic.partitions().size())
+                                .mapToObj(index -> new TopicIdPartition(topic.id(), index)));
     }
 
     /** 0 without a tier. */

@@ -87,11 +87,9 @@ final class PendingPoint {
     }
 
     private List<TopicPartition> named(Stream<TopicIdPartition> ids) {
-        return ids.map(
-                        id ->
-                                new TopicPartition(
-                                        image.topic(id.topicId()).orElseThrow().name(),
-                                        id.partition()))
+        return ids.map(id ->
+                        new TopicPartition(
+                                image.topic(id.topicId()).orElseThrow().name(), id.partition()))
                 .toList();
     }
 
@@ -128,11 +126,10 @@ final class PendingPoint {
     private void noteReached(MetadataImage now) {
         cut.tiers()
                 .logEnds()
-                .forEach(
-                        (id, end) ->
-                                pointer(id, now)
-                                        .filter(at -> at.endOffset() >= end)
-                                        .ifPresent(at -> reached.putIfAbsent(id, at)));
+                .forEach((id, end) ->
+                        pointer(id, now)
+                                .filter(at -> at.endOffset() >= end)
+                                .ifPresent(at -> reached.putIfAbsent(id, at)));
     }
 
     /** The leader epoch of an uploaded record. */
@@ -158,15 +155,14 @@ final class PendingPoint {
     private Map<TopicIdPartition, Long> ends(MetadataImage now) {
         Map<TopicIdPartition, Long> ends = new TreeMap<>(cut.tiers().logEnds());
         Set<UUID> stopped = new HashSet<>();
-        ends.forEach(
-                (id, end) -> {
-                    if (now.topic(id.topicId())
-                                    .filter(topic -> now.tierMode(topic).uploads(topic.configs()))
-                                    .isEmpty()
-                            && pointer(id, now).filter(at -> at.endOffset() >= end).isEmpty()) {
-                        stopped.add(id.topicId());
-                    }
-                });
+        ends.forEach((id, end) -> {
+            if (now.topic(id.topicId())
+                            .filter(topic -> now.tierMode(topic).uploads(topic.configs()))
+                            .isEmpty()
+                    && pointer(id, now).filter(at -> at.endOffset() >= end).isEmpty()) {
+                stopped.add(id.topicId());
+            }
+        });
         ends.keySet().removeIf(id -> stopped.contains(id.topicId()));
         return ends;
     }
@@ -181,15 +177,11 @@ final class PendingPoint {
         MetadataImage now = source.image();
         List<TopicIdPartition> moved =
                 waitingFor(now).stream()
-                        .filter(
-                                id ->
-                                        now.partition(id)
-                                                .filter(
-                                                        at ->
-                                                                !at.hasLeader()
-                                                                        || at.leaderEpoch()
-                                                                                != epochOf(id))
-                                                .isPresent())
+                        .filter(id ->
+                                now.partition(id)
+                                        .filter(at ->
+                                                !at.hasLeader() || at.leaderEpoch() != epochOf(id))
+                                        .isPresent())
                         .toList();
         Map<TopicIdPartition, Long> reported = source.logEnds(moved);
         Set<TopicIdPartition> silent = new HashSet<>(moved);
@@ -198,11 +190,10 @@ final class PendingPoint {
         require(
                 tolerance.excused(silent, now, nowNanos).stream().noneMatch(moved::contains),
                 "a partition went offline before its upload");
-        reported.forEach(
-                (id, end) ->
-                        require(
-                                end >= cut.tiers().logEnds().getOrDefault(id, 0L),
-                                "an election has lost records of the cut"));
+        reported.forEach((id, end) ->
+                require(
+                        end >= cut.tiers().logEnds().getOrDefault(id, 0L),
+                        "an election has lost records of the cut"));
     }
 
     /**
@@ -243,21 +234,16 @@ final class PendingPoint {
         // A topic that was deleted before its upload would be restored with half of a transaction.
         List<Topic> topics =
                 cut.topics().stream()
-                        .filter(
-                                topic ->
-                                        now.topic(topic.id()).isPresent()
-                                                || ends.containsKey(
-                                                        new TopicIdPartition(topic.id(), 0)))
+                        .filter(topic ->
+                                now.topic(topic.id()).isPresent()
+                                        || ends.containsKey(new TopicIdPartition(topic.id(), 0)))
                         .toList();
         pointers.keySet()
                 .removeIf(id -> now.tiers().pointer(id).isEmpty() && !ends.containsKey(id));
         cut.groups()
-                .forEach(
-                        group ->
-                                group.offsets()
-                                        .forEach(
-                                                (id, at) ->
-                                                        requireUnconsumed(id, at.offset(), now)));
+                .forEach(group ->
+                        group.offsets()
+                                .forEach((id, at) -> requireUnconsumed(id, at.offset(), now)));
         Tiers tiers = cut.tiers();
         Set<UUID> compacted = new HashSet<>(tiers.formerlyCompacted());
         compacted.retainAll(now.topicNames().keySet());
@@ -278,18 +264,9 @@ final class PendingPoint {
     private void requireUnconsumed(TopicIdPartition id, long position, MetadataImage now) {
         boolean purged =
                 now.topic(id.topicId())
-                        .filter(
-                                topic ->
-                                        "-1"
-                                                        .equals(
-                                                                topic.configs()
-                                                                        .get(
-                                                                                TopicConfig
-                                                                                        .RETENTION_MS
-                                                                                        .key()))
-                                                && TopicConfig.RETENTION_BYTES.number(
-                                                                topic.configs())
-                                                        < 0)
+                        .filter(topic ->
+                                "-1".equals(topic.configs().get(TopicConfig.RETENTION_MS.key()))
+                                        && TopicConfig.RETENTION_BYTES.number(topic.configs()) < 0)
                         .isPresent();
         long deletedEnd =
                 Math.min(

@@ -59,10 +59,9 @@ final class Promises {
     private void findUnfinishedJobs() {
         Set<String> delaying =
                 point.rules().groupConfigs().stream()
-                        .filter(
-                                config ->
-                                        config.name().equals(DELAY_CONFIG)
-                                                && !config.value().startsWith("-"))
+                        .filter(config ->
+                                config.name().equals(DELAY_CONFIG)
+                                        && !config.value().startsWith("-"))
                         .map(ClusterBackup.GroupConfig::groupId)
                         .collect(Collectors.toSet());
         Map<UUID, JobHolders> held = new HashMap<>();
@@ -95,11 +94,10 @@ final class Promises {
                 .forEach(topic -> topic.partitions().forEach(at -> brokers.addAll(at.replicas())));
         return brokers.stream()
                 .map(this::settingsOf)
-                .map(
-                        own ->
-                                StaticRetention.recordedIn(own)
-                                        .overriddenBy(settingsOf(BrokerSetting.ALL))
-                                        .overriddenBy(own))
+                .map(own ->
+                        StaticRetention.recordedIn(own)
+                                .overriddenBy(settingsOf(BrokerSetting.ALL))
+                                .overriddenBy(own))
                 .reduce(StaticRetention::longest)
                 .orElse(StaticRetention.BUILT_IN);
     }

@@ -51,11 +51,10 @@ public record PurgeWriter(
         MetadataImage image = source.image();
         TopicImage topic =
                 image.topic(name)
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.TOPIC_NOT_FOUND,
-                                                "Topic '" + name + "' does not exist."));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.TOPIC_NOT_FOUND,
+                                        "Topic '" + name + "' does not exist."));
         if (!image.brokerConfigs().backsUp()) {
             throw noBackup();
         }
@@ -134,10 +133,8 @@ public record PurgeWriter(
             TopicImage topic, Map<TopicIdPartition, Long> starts, MetadataImage image) {
         boolean hasLaterRecords =
                 image.tiers().pointersOf(topic.id()).entrySet().stream()
-                        .anyMatch(
-                                at ->
-                                        at.getValue().endOffset()
-                                                > starts.getOrDefault(at.getKey(), 0L));
+                        .anyMatch(at ->
+                                at.getValue().endOffset() > starts.getOrDefault(at.getKey(), 0L));
         if (!hasLaterRecords || !BackupSettings.mayOvertakeCuts(topic.id(), image)) {
             return List.of();
         }
@@ -159,13 +156,12 @@ public record PurgeWriter(
     private static Map<TierKeys, Long> byKeys(
             Map<TopicIdPartition, Long> starts, List<TierId> ended, MetadataImage image) {
         Map<TierKeys, Long> byKeys = new HashMap<>();
-        starts.forEach(
-                (id, start) -> {
-                    image.tiers()
-                            .pointer(id)
-                            .ifPresent(pointer -> byKeys.put(TierKeys.of(id, pointer), start));
-                    ended.forEach(tier -> byKeys.put(new TierKeys(id, tier.generation()), start));
-                });
+        starts.forEach((id, start) -> {
+            image.tiers()
+                    .pointer(id)
+                    .ifPresent(pointer -> byKeys.put(TierKeys.of(id, pointer), start));
+            ended.forEach(tier -> byKeys.put(new TierKeys(id, tier.generation()), start));
+        });
         return byKeys;
     }
 

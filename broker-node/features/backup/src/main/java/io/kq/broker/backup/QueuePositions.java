@@ -33,17 +33,16 @@ final class QueuePositions {
     /** Any thread. */
     Group add(String groupId, Map<TopicIdPartition, Optional<SharePosition>> positions) {
         Map<TopicIdPartition, ShareOffset> offsets = new HashMap<>();
-        positions.forEach(
-                (partition, position) -> {
-                    if (topicIds.contains(partition.topicId())) {
-                        offsets.put(partition, position.map(ShareOffset::of).orElse(FIRST));
-                        if (position.isEmpty()) {
-                            unreported
-                                    .computeIfAbsent(groupId, any -> ConcurrentHashMap.newKeySet())
-                                    .add(partition);
-                        }
-                    }
-                });
+        positions.forEach((partition, position) -> {
+            if (topicIds.contains(partition.topicId())) {
+                offsets.put(partition, position.map(ShareOffset::of).orElse(FIRST));
+                if (position.isEmpty()) {
+                    unreported
+                            .computeIfAbsent(groupId, any -> ConcurrentHashMap.newKeySet())
+                            .add(partition);
+                }
+            }
+        });
         return Group.share(groupId, offsets);
     }
 

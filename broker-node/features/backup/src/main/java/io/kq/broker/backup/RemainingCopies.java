@@ -67,11 +67,10 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
         // Points can have records that the topic no longer had at its deletion.
         List<KeptTopic> found =
                 kept.matching(name, Optional.empty()).stream()
-                        .filter(
-                                topic ->
-                                        topic.details().copying()
-                                                || kept.pointersOf(topic.id()).values().stream()
-                                                        .anyMatch(at -> at.sequence() > 0))
+                        .filter(topic ->
+                                topic.details().copying()
+                                        || kept.pointersOf(topic.id()).values().stream()
+                                                .anyMatch(at -> at.sequence() > 0))
                         .toList();
         if (found.isEmpty()) {
             return List.of();
@@ -100,11 +99,10 @@ record RemainingCopies(ObjectStore store, MetadataImage image, Predicate<String>
         for (KeptTopic topic : kept.topics().values()) {
             all.add(new Restored(topic.name(), true, kept.pointersOf(topic.id())));
         }
-        all.removeIf(
-                topic ->
-                        topic.name().equals(name)
-                                || topic.at().values().stream()
-                                        .noneMatch(pointer -> pointer.origin().isPresent()));
+        all.removeIf(topic ->
+                topic.name().equals(name)
+                        || topic.at().values().stream()
+                                .noneMatch(pointer -> pointer.origin().isPresent()));
         return all;
     }
 

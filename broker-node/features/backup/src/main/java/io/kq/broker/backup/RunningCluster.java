@@ -59,13 +59,10 @@ public record RunningCluster(
         RequestContext context = RequestContext.internal("backup", clock).withTimeout(TIMEOUT);
         List<CompletableFuture<Set<String>>> replies =
                 IntStream.range(0, image().cluster().coordinationShardCount())
-                        .mapToObj(
-                                shard ->
-                                        CompletableFuture.completedFuture(step)
-                                                .thenCompose(
-                                                        same ->
-                                                                coordinators.cut(
-                                                                        context, shard, same)))
+                        .mapToObj(shard ->
+                                CompletableFuture.completedFuture(step)
+                                        .thenCompose(
+                                                same -> coordinators.cut(context, shard, same)))
                         .toList();
         Set<String> groups = new HashSet<>();
         for (CompletableFuture<Set<String>> reply : replies) {

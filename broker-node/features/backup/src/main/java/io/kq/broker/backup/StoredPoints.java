@@ -46,12 +46,11 @@ public record StoredPoints(ObjectStore store) {
         return store.listAll(PREFIX).stream()
                 .map(object -> KEY.matcher(object.key()))
                 .filter(Matcher::matches)
-                .map(
-                        parts ->
-                                new Name(
-                                        parts.group(1),
-                                        Long.parseLong(parts.group(2)),
-                                        Long.parseLong(parts.group(3))))
+                .map(parts ->
+                        new Name(
+                                parts.group(1),
+                                Long.parseLong(parts.group(2)),
+                                Long.parseLong(parts.group(3))))
                 .sorted(
                         Comparator.comparingLong(Name::takenAtMillis)
                                 .thenComparingLong(Name::number)

@@ -180,12 +180,11 @@ public record StoredPurges(ObjectStore store) {
         Map<TopicIdPartition, TierPointer> pointers = new HashMap<>();
         Map<TopicIdPartition, Long> ends = new HashMap<>(tiers.logEnds());
         tiers.pointers()
-                .forEach(
-                        (id, pointer) -> {
-                            long start = RecordPurge.endOf(TierKeys.of(id, pointer), later);
-                            pointers.put(id, pointer.startingAt(start));
-                            ends.computeIfPresent(id, (same, end) -> Math.max(end, start));
-                        });
+                .forEach((id, pointer) -> {
+                    long start = RecordPurge.endOf(TierKeys.of(id, pointer), later);
+                    pointers.put(id, pointer.startingAt(start));
+                    ends.computeIfPresent(id, (same, end) -> Math.max(end, start));
+                });
         Map<TopicIdPartition, TierPointer> deleted = new HashMap<>(tiers.kept().pointers());
         deleted.replaceAll(
                 (id, at) -> at.startingAt(RecordPurge.endOf(TierKeys.of(id, at), later)));

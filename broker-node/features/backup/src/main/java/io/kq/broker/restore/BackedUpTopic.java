@@ -51,13 +51,11 @@ record BackedUpTopic(ClusterBackup backup, ClusterBackup.Topic topic) {
 
     private <A, B> Map<Integer, B> own(Map<TopicIdPartition, A> all, Function<A, B> convert) {
         Map<Integer, B> own = new HashMap<>();
-        all.forEach(
-                (id, at) -> {
-                    if (id.topicId().equals(topic.id())
-                            && id.partition() < topic.partitions().size()) {
-                        own.put(id.partition(), convert.apply(at));
-                    }
-                });
+        all.forEach((id, at) -> {
+            if (id.topicId().equals(topic.id()) && id.partition() < topic.partitions().size()) {
+                own.put(id.partition(), convert.apply(at));
+            }
+        });
         return own;
     }
 }

@@ -112,10 +112,8 @@ record BucketBackup(String key, ClusterBackup backup, List<String> skipped) {
     }
 
     void warnOfSkipped(PrintStream err) {
-        skipped.forEach(
-                why ->
-                        err.println(
-                                "warning: " + why + "; using an older backup. [BACKUP_UNUSABLE]"));
+        skipped.forEach(why ->
+                err.println("warning: " + why + "; using an older backup. [BACKUP_UNUSABLE]"));
     }
 
     static BucketBackup firstUsable(StoredBackups backups, List<String> keys)

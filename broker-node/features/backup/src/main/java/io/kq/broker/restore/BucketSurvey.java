@@ -94,22 +94,16 @@ record BucketSurvey(
                 topicIds.put(tier.get(), topic.id());
                 RetentionPolicy policy = retention.policyOf(topic);
                 searches(topic, tier.get(), backup, purges, store)
-                        .forEach(
-                                (id, search) ->
-                                        searches.add(
-                                                () ->
-                                                        isPoint
-                                                                ? search.get()
-                                                                        .runTo(
-                                                                                cutOffset(
-                                                                                        id, backup),
-                                                                                purpose,
-                                                                                policy,
-                                                                                nowMillis)
-                                                                : search.get()
-                                                                        .run(
-                                                                                purpose, policy,
-                                                                                nowMillis)));
+                        .forEach((id, search) ->
+                                searches.add(() ->
+                                        isPoint
+                                                ? search.get()
+                                                        .runTo(
+                                                                cutOffset(id, backup),
+                                                                purpose,
+                                                                policy,
+                                                                nowMillis)
+                                                : search.get().run(purpose, policy, nowMillis)));
             }
         }
         Map<TopicIdPartition, RecoveredTier> tiers = new TreeMap<>();
@@ -176,11 +170,8 @@ record BucketSurvey(
             throws ObjectStoreException {
         Set<Integer> indexes = new TreeSet<>();
         IntStream.range(0, topic.partitions().size())
-                .filter(
-                        i ->
-                                backup.tiers()
-                                        .pointers()
-                                        .containsKey(new TopicIdPartition(topic.id(), i)))
+                .filter(i ->
+                        backup.tiers().pointers().containsKey(new TopicIdPartition(topic.id(), i)))
                 .forEach(indexes::add);
         Directories.in(store, TierKeys.prefixOf(tier)).stream()
                 .filter(name -> name.matches("0|[1-9]\\d{0,5}"))
@@ -213,17 +204,15 @@ record BucketSurvey(
         Map<UUID, String> names = new HashMap<>();
         backup.topics().forEach(topic -> names.put(topic.id(), topic.name()));
         List<String> lines = new ArrayList<>();
-        tiers.forEach(
-                (id, tier) ->
-                        finding.apply(tier)
-                                .ifPresent(
-                                        what ->
-                                                lines.add(
-                                                        names.get(id.topicId())
-                                                                + "-"
-                                                                + id.partition()
-                                                                + ": "
-                                                                + what)));
+        tiers.forEach((id, tier) ->
+                finding.apply(tier)
+                        .ifPresent(what ->
+                                lines.add(
+                                        names.get(id.topicId())
+                                                + "-"
+                                                + id.partition()
+                                                + ": "
+                                                + what)));
         return lines;
     }
 
@@ -231,15 +220,14 @@ record BucketSurvey(
     ClusterBackup updated() {
         Map<TopicIdPartition, TierPointer> pointers = new HashMap<>(backup.tiers().pointers());
         Map<UUID, Integer> counts = new HashMap<>();
-        tiers.forEach(
-                (id, tier) -> {
-                    pointers.put(id, tier.pointer().in(tier.keys().tier(), id.topicId()));
-                    // A partition from after a point is not restored. Its pointer lets it be added
-                    // again.
-                    if (tier.pointer().endOffset() > 0 || !Coverage.backsUp(backup)) {
-                        counts.merge(id.topicId(), id.partition() + 1, Math::max);
-                    }
-                });
+        tiers.forEach((id, tier) -> {
+            pointers.put(id, tier.pointer().in(tier.keys().tier(), id.topicId()));
+            // A partition from after a point is not restored. Its pointer lets it be added
+            // again.
+            if (tier.pointer().endOffset() > 0 || !Coverage.backsUp(backup)) {
+                counts.merge(id.topicId(), id.partition() + 1, Math::max);
+            }
+        });
         return new ClusterBackup(
                 backup.clusterId(),
                 backup.takenAtMillis(),

@@ -170,13 +170,12 @@ public final class ClusterRestore {
 
     static void requireKnownVersion(ClusterBackup backup, String file) {
         RestoredCluster.problem(backup)
-                .ifPresent(
-                        why -> {
-                            throw StartRefusedException.failed(
-                                    "BACKUP_TOO_NEW",
-                                    file + " cannot be used: " + why,
-                                    "restore with the version of kq that the cluster ran");
-                        });
+                .ifPresent(why -> {
+                    throw StartRefusedException.failed(
+                            "BACKUP_TOO_NEW",
+                            file + " cannot be used: " + why,
+                            "restore with the version of kq that the cluster ran");
+                });
     }
 
     static String summary(ClusterBackup backup) {

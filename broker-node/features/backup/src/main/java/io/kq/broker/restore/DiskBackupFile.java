@@ -28,15 +28,14 @@ public final class DiskBackupFile {
                 new IdentityFile(node.firstDirectory())
                         .written()
                         .filter(found -> found.hasCluster() && Files.isDirectory(raft))
-                        .orElseThrow(
-                                () ->
-                                        StartRefusedException.failed(
-                                                "NO_METADATA",
-                                                "node "
-                                                        + node.id()
-                                                        + " has no metadata in "
-                                                        + node.firstDirectory(),
-                                                "run this on a node that was a voter"));
+                        .orElseThrow(() ->
+                                StartRefusedException.failed(
+                                        "NO_METADATA",
+                                        "node "
+                                                + node.id()
+                                                + " has no metadata in "
+                                                + node.firstDirectory(),
+                                        "run this on a node that was a voter"));
         ClusterBackup backup;
         try {
             backup = DiskBackup.take(raft, identity.clusterId(), nowMillis);

@@ -83,10 +83,8 @@ record DivergedLogs(List<LeftAside> logs, SortedSet<String> topics) {
         }
         Optional<RecordBatchHeader> last =
                 lastBatch(log)
-                        .filter(
-                                batch ->
-                                        start.isFollowedBy(
-                                                batch.nextOffset(), batch.leaderEpoch()));
+                        .filter(batch ->
+                                start.isFollowedBy(batch.nextOffset(), batch.leaderEpoch()));
         TierKeys keys =
                 known == null ? new TierKeys(id, start.generation()) : TierKeys.of(id, known);
         if (last.isEmpty() || !new LaterUploads(store, keys, start.sequence()).goBeyond(start)) {

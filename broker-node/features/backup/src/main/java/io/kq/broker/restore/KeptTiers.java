@@ -81,11 +81,10 @@ final class KeptTiers {
         Tiers tiers = backup.tiers();
         List<KeptTopic> topics =
                 IntStream.range(0, found.topics().size())
-                        .mapToObj(
-                                i ->
-                                        updated(
-                                                tiers.kept().topics().get(i),
-                                                found.topics().get(i).partitions()))
+                        .mapToObj(i ->
+                                updated(
+                                        tiers.kept().topics().get(i),
+                                        found.topics().get(i).partitions()))
                         .toList();
         return backup.withTiers(
                 new Tiers(

@@ -44,21 +44,16 @@ final class LoweredOffsets {
         if (group.shareOffsets().isPresent()) {
             Map<TopicIdPartition, ShareOffset> before = earlier.shareOffsets().orElse(Map.of());
             Map<TopicIdPartition, ShareOffset> starts = new HashMap<>(group.shareOffsets().get());
-            starts.replaceAll(
-                    (partition, at) ->
-                            lowered(
-                                    at,
-                                    before.get(partition),
-                                    tiers.getOrDefault(partition, NO_RECORDS)));
+            starts.replaceAll((partition, at) ->
+                    lowered(at, before.get(partition), tiers.getOrDefault(partition, NO_RECORDS)));
             return Group.share(group.id(), starts);
         }
         Map<TopicIdPartition, Offset> offsets = new HashMap<>(group.offsets());
-        offsets.replaceAll(
-                (partition, at) ->
-                        lowered(
-                                at,
-                                earlier.offsets().get(partition),
-                                tiers.getOrDefault(partition, NO_RECORDS)));
+        offsets.replaceAll((partition, at) ->
+                lowered(
+                        at,
+                        earlier.offsets().get(partition),
+                        tiers.getOrDefault(partition, NO_RECORDS)));
         return new Group(group.id(), offsets);
     }
 

@@ -35,10 +35,8 @@ record PointManifest(ObjectStore store, TierKeys keys, String topic, TierPointer
         StoredTier stored = new StoredTier(store, keys);
         for (String name :
                 names.stream()
-                        .filter(
-                                one ->
-                                        one.equals(known.manifest())
-                                                || sequenceOf(one) > known.sequence())
+                        .filter(one ->
+                                one.equals(known.manifest()) || sequenceOf(one) > known.sequence())
                         .sorted()
                         .toList()) {
             try {

@@ -54,15 +54,14 @@ record PointTopic(ClusterBackup point, ClusterBackup.Topic topic, boolean trimme
                 point.topics().stream()
                         .filter(one -> one.name().equals(name))
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.TOPIC_NOT_FOUND,
-                                                subject
-                                                        + " has no topic '"
-                                                        + name
-                                                        + "'."
-                                                        + nextPoint(all, atMillis)));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.TOPIC_NOT_FOUND,
+                                        subject
+                                                + " has no topic '"
+                                                + name
+                                                + "'."
+                                                + nextPoint(all, atMillis)));
         if (!Coverage.hasTier(topic, point)) {
             throw unusable(
                     subject + " has no records of topic '" + name + "', which was not backed up.");
@@ -121,10 +120,8 @@ record PointTopic(ClusterBackup point, ClusterBackup.Topic topic, boolean trimme
         boolean ended =
                 partitions().stream()
                         .limit(1)
-                        .anyMatch(
-                                id ->
-                                        !image.tiers()
-                                                .isInUse(pointer(id.partition()).tier(topic.id())));
+                        .anyMatch(id ->
+                                !image.tiers().isInUse(pointer(id.partition()).tier(topic.id())));
         if (ended && image.topic(topic.id()).isEmpty()) {
             throw unusable("Topic '" + topic.name() + "' has been deleted and purged since.");
         }
@@ -202,12 +199,10 @@ record PointTopic(ClusterBackup point, ClusterBackup.Topic topic, boolean trimme
         }
         boolean wasCut =
                 IntStream.range(0, topic.partitions().size())
-                        .allMatch(
-                                index ->
-                                        point.tiers()
-                                                .logEnds()
-                                                .containsKey(
-                                                        new TopicIdPartition(topic.id(), index)));
+                        .allMatch(index ->
+                                point.tiers()
+                                        .logEnds()
+                                        .containsKey(new TopicIdPartition(topic.id(), index)));
         BackedUpTopic source = new BackedUpTopic(point, topic);
         return source.asKept(
                 id,

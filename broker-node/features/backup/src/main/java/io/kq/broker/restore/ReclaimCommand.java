@@ -97,15 +97,12 @@ public final class ReclaimCommand {
 
     private String clusterId() {
         return node.clusterId()
-                .orElseThrow(
-                        () ->
-                                StartRefusedException.failed(
-                                        "CLUSTER_MISMATCH",
-                                        "the disk "
-                                                + node.firstDirectory()
-                                                + " belongs to no cluster",
-                                        "run this command on a node of the cluster that is to own"
-                                                + " the store"));
+                .orElseThrow(() ->
+                        StartRefusedException.failed(
+                                "CLUSTER_MISMATCH",
+                                "the disk " + node.firstDirectory() + " belongs to no cluster",
+                                "run this command on a node of the cluster that is to own"
+                                        + " the store"));
     }
 
     /** Its own, or else the one that its successor was restored from. */

@@ -46,10 +46,8 @@ public final class RecoveryCommands implements AutoCloseable {
     }
 
     public void backUp(Path file) {
-        withDirectoriesLocked(
-                () ->
-                        DiskBackupFile.write(
-                                file, node, outside.clock().epochMillis(), outside.out()));
+        withDirectoriesLocked(() ->
+                DiskBackupFile.write(file, node, outside.clock().epochMillis(), outside.out()));
     }
 
     /** {@code onceFrom} is the id of a cluster that is restored only if it has not been yet. */

@@ -350,12 +350,11 @@ public final class RestoreCommand {
         List<Callable<RecoveredTier>> writes =
                 survey.tiers().values().stream()
                         .filter(tier -> tier.replacement().isPresent())
-                        .<Callable<RecoveredTier>>map(
-                                tier ->
-                                        () -> {
-                                            tier.writeReplacement(store());
-                                            return tier;
-                                        })
+                        .<Callable<RecoveredTier>>map(tier ->
+                                () -> {
+                                    tier.writeReplacement(store());
+                                    return tier;
+                                })
                         .toList();
         if (!writes.isEmpty()) {
             StoreTasks.run(writes, outside.progress("Writing manifests", "partitions"));

@@ -35,12 +35,11 @@ public final class RestoreOnce {
      * @throws StartRefusedException the store is neither that cluster's nor its successor's
      */
     public void run(String lostId, Runnable restore) {
-        CommandErrors.reporting(
-                () -> {
-                    if (isDue(lostId)) {
-                        restore.run();
-                    }
-                });
+        CommandErrors.reporting(() -> {
+            if (isDue(lostId)) {
+                restore.run();
+            }
+        });
     }
 
     private boolean isDue(String lostId) throws ObjectStoreException, InterruptedException {

@@ -60,23 +60,19 @@ record RestoreReport(PrintStream out) {
                                 : ", except in the partitions that it has left out"));
         long later =
                 newest.tiers().pointers().entrySet().stream()
-                        .mapToLong(
-                                at ->
-                                        Math.max(
-                                                0,
-                                                at.getValue().endOffset()
-                                                        - point.tiers()
-                                                                .logEnds()
-                                                                .getOrDefault(
-                                                                        at.getKey(),
-                                                                        Math.max(
-                                                                                at.getValue()
-                                                                                        .startOffset(),
-                                                                                Coverage
-                                                                                        .uploadedEnd(
-                                                                                                at
-                                                                                                        .getKey(),
-                                                                                                point)))))
+                        .mapToLong(at ->
+                                Math.max(
+                                        0,
+                                        at.getValue().endOffset()
+                                                - point.tiers()
+                                                        .logEnds()
+                                                        .getOrDefault(
+                                                                at.getKey(),
+                                                                Math.max(
+                                                                        at.getValue().startOffset(),
+                                                                        Coverage.uploadedEnd(
+                                                                                at.getKey(),
+                                                                                point)))))
                         .sum();
         if (later > 0) {
             out.println(
@@ -109,10 +105,8 @@ record RestoreReport(PrintStream out) {
     private void purgedSince(ClusterBackup point, ClusterBackup left) {
         Set<UUID> purged =
                 left.tiers().pointers().entrySet().stream()
-                        .filter(
-                                at ->
-                                        !at.getValue()
-                                                .equals(point.tiers().pointers().get(at.getKey())))
+                        .filter(at ->
+                                !at.getValue().equals(point.tiers().pointers().get(at.getKey())))
                         .map(at -> at.getKey().topicId())
                         .collect(Collectors.toSet());
         list(
@@ -124,13 +118,12 @@ record RestoreReport(PrintStream out) {
     void expiredSince(BucketSurvey survey) {
         Set<UUID> expired = new HashSet<>();
         survey.tiers()
-                .forEach(
-                        (id, tier) -> {
-                            TierPointer then = survey.backup().tiers().pointers().get(id);
-                            if (then != null && tier.pointer().startOffset() > then.startOffset()) {
-                                expired.add(id.topicId());
-                            }
-                        });
+                .forEach((id, tier) -> {
+                    TierPointer then = survey.backup().tiers().pointers().get(id);
+                    if (then != null && tier.pointer().startOffset() > then.startOffset()) {
+                        expired.add(id.topicId());
+                    }
+                });
         list(
                 "without the records that have expired since",
                 names(survey.backup(), topic -> expired.contains(topic.id())));
@@ -159,13 +152,11 @@ record RestoreReport(PrintStream out) {
                 names(backup, tiered.and(topic -> !Coverage.uploads(topic, backup))));
         long lost =
                 backup.tiers().logEnds().entrySet().stream()
-                        .mapToLong(
-                                end ->
-                                        Math.max(
-                                                0,
-                                                end.getValue()
-                                                        - Coverage.uploadedEnd(
-                                                                end.getKey(), backup)))
+                        .mapToLong(end ->
+                                Math.max(
+                                        0,
+                                        end.getValue()
+                                                - Coverage.uploadedEnd(end.getKey(), backup)))
                         .sum();
         if (lost > 0) {
             out.println("  not in the store: at least " + lost + " offset(s) of tiered topics");

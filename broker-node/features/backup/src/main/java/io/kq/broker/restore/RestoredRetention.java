@@ -49,10 +49,8 @@ record RestoredRetention(
             // Another broker can lead before this node has recorded it.
             for (BrokerConfigChanged change : own.toRecords(nodeId)) {
                 change.value()
-                        .ifPresent(
-                                value ->
-                                        settings.add(
-                                                new BrokerSetting(nodeId, change.key(), value)));
+                        .ifPresent(value ->
+                                settings.add(new BrokerSetting(nodeId, change.key(), value)));
             }
         }
         return new RestoredRetention(

@@ -96,11 +96,10 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public void put(String key, ObjectContent content) throws ObjectStoreException {
-        retrying(
-                () -> {
-                    store.put(key, content);
-                    return key;
-                });
+        retrying(() -> {
+            store.put(key, content);
+            return key;
+        });
     }
 
     @Override
@@ -126,11 +125,10 @@ final class RetryingStore implements ObjectStore {
 
     @Override
     public void delete(String key) throws ObjectStoreException {
-        retrying(
-                () -> {
-                    store.delete(key);
-                    return key;
-                });
+        retrying(() -> {
+            store.delete(key);
+            return key;
+        });
     }
 
     @Override

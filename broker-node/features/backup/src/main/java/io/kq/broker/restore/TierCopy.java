@@ -70,10 +70,8 @@ record TierCopy(ObjectStore store, TierKeys target, int leaderEpoch, LongConsume
                 .filter(planned -> planned.entry().equals(object))
                 .findFirst()
                 .map(planned -> planned.content(store, keys))
-                .orElseGet(
-                        () ->
-                                ObjectContent.of(
-                                        new ObjectBytes(store, keys.of(object), size), 0, size));
+                .orElseGet(() ->
+                        ObjectContent.of(new ObjectBytes(store, keys.of(object), size), 0, size));
     }
 
     private static TierEntry renamed(TierEntry object, TierKeys.Attempt attempt) {

@@ -226,10 +226,8 @@ final class TierSearch {
      */
     private List<String> manifestsByPreference() throws ObjectStoreException {
         return store.listAll(keys.manifestPrefix()).stream()
-                .filter(
-                        object ->
-                                sequenceOf(object.name()) > 0
-                                        && object.name().endsWith(".manifest"))
+                .filter(object ->
+                        sequenceOf(object.name()) > 0 && object.name().endsWith(".manifest"))
                 .sorted(
                         Comparator.<StoredObject>comparingLong(object -> sequenceOf(object.name()))
                                 .thenComparing(object -> object.name().equals(known.manifest()))

@@ -68,12 +68,11 @@ public final class TopicCopies implements AutoCloseable {
         return job.result()
                 .thenApply(Optional::of)
                 .completeOnTimeout(Optional.empty(), POLL_WAIT.toMillis(), TimeUnit.MILLISECONDS)
-                .whenComplete(
-                        (id, failure) -> {
-                            if (failure != null || id.isPresent()) {
-                                forget(job);
-                            }
-                        })
+                .whenComplete((id, failure) -> {
+                    if (failure != null || id.isPresent()) {
+                        forget(job);
+                    }
+                })
                 .thenApply(job.copy()::progress);
     }
 

@@ -157,11 +157,10 @@ class BackupUploaderTest {
 
         assertThat(store.listAll("set-aside/"))
                 .hasSize(isLost ? 1 : 0)
-                .allSatisfy(
-                        kept -> {
-                            assertThat(kept.key()).isEqualTo("set-aside/" + newest);
-                            assertThat(store.get(kept.key())).isEqualTo(bytes);
-                        });
+                .allSatisfy(kept -> {
+                    assertThat(kept.key()).isEqualTo("set-aside/" + newest);
+                    assertThat(store.get(kept.key())).isEqualTo(bytes);
+                });
         assertThat(uploader.setAside()).hasSize(isLost ? 1 : 0);
         store.delete("set-aside/" + newest);
         stepAfter(INTERVAL);

@@ -83,13 +83,12 @@ class ArchivedObjectsTest {
     void aRefusedDownloadIsReported() throws Exception {
         List<String> keys = upload(Map.of(), 2);
         // The probes of the first pass see only readable objects.
-        bucket.faults(
-                (request, key) -> {
-                    if (key.equals(keys.get(1))) {
-                        bucket.makeCold(key, true);
-                    }
-                    return MemoryObjectStore.Fault.NONE;
-                });
+        bucket.faults((request, key) -> {
+            if (key.equals(keys.get(1))) {
+                bucket.makeCold(key, true);
+            }
+            return MemoryObjectStore.Fault.NONE;
+        });
         for (int i = 0; i < 100 && bucket.archival(keys.get(1)).isEmpty(); i++) {
             cluster.jump(ModelCluster.TICK);
         }

@@ -213,13 +213,12 @@ class BucketPolicyTest {
         public List<StoredObject> list(String prefix, String afterKey, int countMax)
                 throws ObjectStoreException {
             return lost.store.list(prefix, afterKey, countMax).stream()
-                    .map(
-                            one ->
-                                    new StoredObject(
-                                            one.key(),
-                                            one.sizeBytes(),
-                                            puts.lastIndexOf(one.key()),
-                                            one.key().equals(cold)))
+                    .map(one ->
+                            new StoredObject(
+                                    one.key(),
+                                    one.sizeBytes(),
+                                    puts.lastIndexOf(one.key()),
+                                    one.key().equals(cold)))
                     .toList();
         }
 

@@ -240,14 +240,13 @@ class FourHoldersSimulationTest {
                     .image()
                     .tiers()
                     .pointer(id)
-                    .ifPresent(
-                            pointer -> {
-                                Map<TierKeys, TierPointer> point =
-                                        Map.of(TierKeys.of(id, pointer), pointer);
-                                node.tiering.setPins(
-                                        new PointPins(point, point, List.of(), List.of(), false));
-                                pointEnd = pointer.endOffset();
-                            });
+                    .ifPresent(pointer -> {
+                        Map<TierKeys, TierPointer> point =
+                                Map.of(TierKeys.of(id, pointer), pointer);
+                        node.tiering.setPins(
+                                new PointPins(point, point, List.of(), List.of(), false));
+                        pointEnd = pointer.endOffset();
+                    });
         }
 
         /** The cleaner acts on the responses to its previous round. */

@@ -209,10 +209,8 @@ final class MistakeScenario {
                         ? Optional.empty()
                         : cluster.objectsWith(topic, any(local).offset()).stream()
                                 .max(
-                                        Comparator.comparingLong(
-                                                key ->
-                                                        TierKeys.sequenceOf(nameOf(key))
-                                                                .orElseThrow()));
+                                        Comparator.comparingLong(key ->
+                                                TierKeys.sequenceOf(nameOf(key)).orElseThrow()));
         if (found.isEmpty()) {
             return;
         }

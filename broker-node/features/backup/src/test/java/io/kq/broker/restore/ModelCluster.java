@@ -248,10 +248,9 @@ final class ModelCluster implements AutoCloseable {
     }
 
     void delete(TopicModel topic) {
-        node.metadata.decide(
-                (image, turn) ->
-                        deletions.delete(
-                                new MetadataOperation.DeleteTopic(topic.name, false), image, turn));
+        node.metadata.decide((image, turn) ->
+                deletions.delete(
+                        new MetadataOperation.DeleteTopic(topic.name, false), image, turn));
         topic.deleted = true;
     }
 
@@ -303,13 +302,10 @@ final class ModelCluster implements AutoCloseable {
     List<String> objectsWith(TopicModel topic, long offset) {
         String value = topic.name + "#" + offset + "#";
         return node.bucket.keys().stream()
-                .filter(
-                        key ->
-                                key.endsWith(".batches")
-                                        && new String(
-                                                        node.bucket.bytes(key),
-                                                        StandardCharsets.ISO_8859_1)
-                                                .contains(value))
+                .filter(key ->
+                        key.endsWith(".batches")
+                                && new String(node.bucket.bytes(key), StandardCharsets.ISO_8859_1)
+                                        .contains(value))
                 .toList();
     }
 

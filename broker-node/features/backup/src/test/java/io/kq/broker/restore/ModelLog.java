@@ -100,21 +100,14 @@ final class ModelLog {
     static List<Long> committed(List<ByteBuffer> batches, List<AbortedTransaction> aborted) {
         return batches.stream()
                 .map(batch -> RecordBatchHeader.read(batch, 0))
-                .filter(
-                        header ->
-                                !header.isControl()
-                                        && aborted.stream()
-                                                .noneMatch(
-                                                        one ->
-                                                                one.producerId()
-                                                                                == header
-                                                                                        .producerId()
-                                                                        && one.firstOffset()
-                                                                                <= header
-                                                                                        .baseOffset()
-                                                                        && header.baseOffset()
-                                                                                < one
-                                                                                        .markerOffset()))
+                .filter(header ->
+                        !header.isControl()
+                                && aborted.stream()
+                                        .noneMatch(one ->
+                                                one.producerId() == header.producerId()
+                                                        && one.firstOffset() <= header.baseOffset()
+                                                        && header.baseOffset()
+                                                                < one.markerOffset()))
                 .map(RecordBatchHeader::maxTimestamp)
                 .toList();
     }

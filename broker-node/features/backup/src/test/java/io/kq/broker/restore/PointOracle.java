@@ -175,10 +175,9 @@ final class PointOracle {
         Map.Entry<Long, List<View>> next = cluster.cuts.higherEntry(point.takenAtMillis());
         return next == null
                 || next.getValue().stream()
-                        .noneMatch(
-                                later ->
-                                        later.topic().equals(view.topic())
-                                                && later.startOffset() == view.startOffset());
+                        .noneMatch(later ->
+                                later.topic().equals(view.topic())
+                                        && later.startOffset() == view.startOffset());
     }
 
     /** Returns the offsets. */

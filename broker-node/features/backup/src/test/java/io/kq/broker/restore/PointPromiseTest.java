@@ -284,11 +284,10 @@ class PointPromiseTest {
             byte[] bytes = bucket.bytes(key);
             bytes[100] ^= 1;
             bucket.overwrite(key, bytes);
-            bucket.faults(
-                    (request, asked) ->
-                            request == ObjectStore.Request.PUT && asked.equals(key)
-                                    ? MemoryObjectStore.Fault.FAIL
-                                    : MemoryObjectStore.Fault.NONE);
+            bucket.faults((request, asked) ->
+                    request == ObjectStore.Request.PUT && asked.equals(key)
+                            ? MemoryObjectStore.Fault.FAIL
+                            : MemoryObjectStore.Fault.NONE);
             // The producer expires, so the new footer needs padding.
             cluster.jump(Duration.ofDays(2));
             assertThat(cluster.node.tiering.copyProblems())

@@ -156,10 +156,8 @@ class RecordPurgeTest {
                 .asString()
                 .contains("deleted topic or copy 'orders'");
 
-        cluster.node.metadata.decide(
-                (image, turn) ->
-                        KeptTopicDecisions.purge(
-                                new PurgeTopic("orders", Optional.empty()), image));
+        cluster.node.metadata.decide((image, turn) ->
+                KeptTopicDecisions.purge(new PurgeTopic("orders", Optional.empty()), image));
         assertThat(cluster.purge(orders, /* force= */ false)).isEmpty();
         cluster.run(DEADLINE);
         assertThat(cluster.purgedOffsetsInBucket(orders)).isEmpty();

@@ -156,9 +156,8 @@ class RestoreGapsTest {
 
     private void failUploadsOf(TopicModel topic) {
         String id = cluster.node.metadata.id(topic.name).topicId().toString();
-        bucket.faults(
-                (request, key) ->
-                        key.contains(id) && key.endsWith(".batches") ? Fault.FAIL : Fault.NONE);
+        bucket.faults((request, key) ->
+                key.contains(id) && key.endsWith(".batches") ? Fault.FAIL : Fault.NONE);
     }
 
     private PointChoice choose(Flag... flags) throws IOException {

@@ -119,11 +119,9 @@ class RestorePointSimulationTest {
             MemoryObjectStore copy = new MemoryObjectStore();
             // Without its own manifest, a point needs a later one or a rebuild.
             world.store.keys().stream()
-                    .filter(
-                            key ->
-                                    key.startsWith(TierKeys.prefixOf(log.keys.tier()))
-                                            && (!key.endsWith(".manifest")
-                                                    || random.nextInt(4) > 0))
+                    .filter(key ->
+                            key.startsWith(TierKeys.prefixOf(log.keys.tier()))
+                                    && (!key.endsWith(".manifest") || random.nextInt(4) > 0))
                     .forEach(key -> copy.overwrite(key, world.store.bytes(key)));
             restored.put(log, restore(log, point, copy, bug));
         }
@@ -203,10 +201,8 @@ class RestorePointSimulationTest {
                             .toList();
             TierEntry deciding =
                     tier.replacement().orElseThrow().copies().stream()
-                            .filter(
-                                    copy ->
-                                            bug == Bug.OLD_FOOTERS_DECIDE
-                                                    && copy.entry().equals(object))
+                            .filter(copy ->
+                                    bug == Bug.OLD_FOOTERS_DECIDE && copy.entry().equals(object))
                             .map(TierCut.Copy::source)
                             .findAny()
                             .orElse(object);

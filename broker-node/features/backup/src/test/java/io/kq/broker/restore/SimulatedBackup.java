@@ -86,14 +86,13 @@ final class SimulatedBackup implements CutSource {
     private static PointPins followingTheLog(PointPins pins) {
         Map<TierKeys, TierPointer> swept = new HashMap<>(pins.oldest());
         pins.newest()
-                .forEach(
-                        (keys, pointer) -> {
-                            if (pins.promises().stream()
-                                    .flatMap(point -> point.pin(keys).stream())
-                                    .noneMatch(PointPromise.Pin::isUnlimited)) {
-                                swept.put(keys, pointer);
-                            }
-                        });
+                .forEach((keys, pointer) -> {
+                    if (pins.promises().stream()
+                            .flatMap(point -> point.pin(keys).stream())
+                            .noneMatch(PointPromise.Pin::isUnlimited)) {
+                        swept.put(keys, pointer);
+                    }
+                });
         return new PointPins(pins.newest(), swept, pins.promises(), pins.purges(), pins.keepsAll());
     }
 

@@ -78,10 +78,9 @@ final class SimulatedQueue implements QueueHolds.Directory {
         LedStates states =
                 new LedStates(topic -> true, budget(Store.SHARE_STATES), disk, node.clock);
         StateLane lane =
-                new StateLane(
-                        commands ->
-                                states.of(node.leader(STATE_TOPIC))
-                                        .thenComposeAsync(loaded -> loaded.apply(commands), disk));
+                new StateLane(commands ->
+                        states.of(node.leader(STATE_TOPIC))
+                                .thenComposeAsync(loaded -> loaded.apply(commands), disk));
         GroupRules rules =
                 new GroupRules(
                         () -> config(deadLetters.isPresent()),

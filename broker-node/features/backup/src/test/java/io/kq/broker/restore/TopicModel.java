@@ -90,11 +90,10 @@ final class TopicModel {
         List<Long> retained(long nowMillis, boolean ignoresAge) {
             return offsets()
                     .filter(offset -> ignoresAge || !hasExpired(offset, nowMillis))
-                    .filter(
-                            offset ->
-                                    retentionBytes < 0
-                                            || (topic.records.size() - offset) * RECORD_BYTES_MAX
-                                                    < retentionBytes)
+                    .filter(offset ->
+                            retentionBytes < 0
+                                    || (topic.records.size() - offset) * RECORD_BYTES_MAX
+                                            < retentionBytes)
                     .filter(offset -> !compacted || isCurrentValue(offset))
                     .boxed()
                     .toList();

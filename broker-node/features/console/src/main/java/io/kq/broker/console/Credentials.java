@@ -47,11 +47,10 @@ record Credentials(
     }
 
     private Optional<Identity> ticketHolder(HttpCall call, String header) {
-        return tickets.flatMap(
-                port ->
-                        port.isToken(header)
-                                ? Optional.of(port.verify(call, header))
-                                : sessions.principal(header).map(port::ofSession));
+        return tickets.flatMap(port ->
+                port.isToken(header)
+                        ? Optional.of(port.verify(call, header))
+                        : sessions.principal(header).map(port::ofSession));
     }
 
     private HttpCredentials withCertificateChecked(HttpCall call) {
@@ -102,11 +101,10 @@ record Credentials(
                 .authorization()
                 .filter(header -> header.regionMatches(true, 0, basic, 0, basic.length()))
                 .map(sessions::open)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.INVALID_ARGUMENT,
-                                        "A session needs the header 'Authorization: Basic'."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.INVALID_ARGUMENT,
+                                "A session needs the header 'Authorization: Basic'."));
     }
 
     /** The same for a caller whose Kerberos ticket has been verified. */

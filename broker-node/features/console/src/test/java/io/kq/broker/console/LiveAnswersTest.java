@@ -38,10 +38,9 @@ class LiveAnswersTest {
     void open() throws IOException {
         Clock clock = Clock.system();
         AnsweringChannel services =
-                new AnsweringChannel(
-                        request -> {
-                            throw new RejectedException(ErrorCode.UNAUTHENTICATED, "no token");
-                        });
+                new AnsweringChannel(request -> {
+                    throw new RejectedException(ErrorCode.UNAUTHENTICATED, "no token");
+                });
         HistoryReader history =
                 new HistoryReader(
                         0,

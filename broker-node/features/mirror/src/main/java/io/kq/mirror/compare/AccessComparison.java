@@ -106,11 +106,10 @@ record AccessComparison(Round round, List<String> topics) {
         Optional<ClusterBackup.Rules> exported = round.reads().exported();
         Set<AclBinding> there = new TreeSet<>(shown.bindings());
         there.removeAll(round.fences());
-        exported.ifPresent(
-                rules ->
-                        rules.acls().stream()
-                                .filter(acl -> acl.type() == ResourceType.SUBJECT)
-                                .forEach(there::add));
+        exported.ifPresent(rules ->
+                rules.acls().stream()
+                        .filter(acl -> acl.type() == ResourceType.SUBJECT)
+                        .forEach(there::add));
         AclRules here = round.image().acls();
         List<UserMembership> membersHere = List.copyOf(here.groups().memberships());
         return Optional.of(
@@ -172,17 +171,15 @@ record AccessComparison(Round round, List<String> topics) {
     private void reportHiddenDefault(Set<AclBinding> acls) {
         withoutAcl(ResourceType.TOPIC, topics, acls)
                 .map(topic -> "Topic '" + topic + "'")
-                .or(
-                        () ->
-                                withoutAcl(ResourceType.GROUP, groups(), acls)
-                                        .map(group -> "Group '" + group + "'"))
-                .map(
-                        resource ->
-                                resource
-                                        + " has no ACL, so only super users may use it here. The"
-                                        + " source sets "
-                                        + DEFAULT_ACCESS
-                                        + ", and may allow everybody.")
+                .or(() ->
+                        withoutAcl(ResourceType.GROUP, groups(), acls)
+                                .map(group -> "Group '" + group + "'"))
+                .map(resource ->
+                        resource
+                                + " has no ACL, so only super users may use it here. The"
+                                + " source sets "
+                                + DEFAULT_ACCESS
+                                + ", and may allow everybody.")
                 .ifPresent(what -> round.report().differs(Deviation.ACCESS, DEFAULT_ACCESS, what));
     }
 
@@ -232,18 +229,15 @@ record AccessComparison(Round round, List<String> topics) {
     /** Kafka's protocol has no ACLs on subjects, and kq's registry needs them. */
     private void warnOfSchemaReaders(Set<AclBinding> there, AclRules here) {
         there.stream()
-                .filter(
-                        acl ->
-                                acl.type() == ResourceType.TOPIC
-                                        && acl.permission() == AclPermission.ALLOW)
+                .filter(acl ->
+                        acl.type() == ResourceType.TOPIC && acl.permission() == AclPermission.ALLOW)
                 .map(AclBinding::principal)
                 .distinct()
                 .filter(who -> !here.allowsAny(who, AclOperation.READ, ResourceType.SUBJECT))
-                .map(
-                        who ->
-                                who
-                                        + " has no ACL to read schemas here. Use 'kq acls --add"
-                                        + " --subject'.")
+                .map(who ->
+                        who
+                                + " has no ACL to read schemas here. Use 'kq acls --add"
+                                + " --subject'.")
                 .forEach(round.report()::warn);
     }
 }

@@ -103,10 +103,8 @@ final class AccessDiff {
                         changes(resource, matching(there, resource), matching(here, resource)));
             }
         }
-        changes.removeIf(
-                change ->
-                        !relevance.test(
-                                who, change.resource(), change.operation(), change.wider()));
+        changes.removeIf(change ->
+                !relevance.test(who, change.resource(), change.operation(), change.wider()));
         return changes;
     }
 
@@ -136,14 +134,8 @@ final class AccessDiff {
                     counts.merge(after, 1, Integer::sum);
                 }
             }
-            counts.forEach(
-                    (wider, count) ->
-                            changes.add(
-                                    new Change(
-                                            resource,
-                                            operation,
-                                            wider,
-                                            count == addresses.size())));
+            counts.forEach((wider, count) ->
+                    changes.add(new Change(resource, operation, wider, count == addresses.size())));
         }
         return changes;
     }
@@ -158,20 +150,17 @@ final class AccessDiff {
                 .filter(Change::wider)
                 .findFirst()
                 .or(() -> changes.stream().findFirst())
-                .map(
-                        change ->
-                                who
-                                        + " may "
-                                        + change.operation()
-                                        + " "
-                                        + change.resource()
-                                        + (change.everywhere() ? " " : " from some addresses ")
-                                        + where(change.wider())
-                                        + (others > 0
-                                                ? " Access to "
-                                                        + others
-                                                        + " more resource(s) differs too."
-                                                : ""));
+                .map(change ->
+                        who
+                                + " may "
+                                + change.operation()
+                                + " "
+                                + change.resource()
+                                + (change.everywhere() ? " " : " from some addresses ")
+                                + where(change.wider())
+                                + (others > 0
+                                        ? " Access to " + others + " more resource(s) differs too."
+                                        : ""));
     }
 
     private static String where(boolean here) {

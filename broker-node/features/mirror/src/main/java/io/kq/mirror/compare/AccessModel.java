@@ -77,10 +77,9 @@ final class AccessModel {
             Principal who = acl.principal();
             if (who.isUser() || (who.isGroup() && groupsApply)) {
                 HostSpan.of(acl, settings.rangesApply().orElseThrow())
-                        .ifPresent(
-                                hosts ->
-                                        rules.computeIfAbsent(who, first -> new ArrayList<>())
-                                                .add(new Rule(acl, hosts)));
+                        .ifPresent(hosts ->
+                                rules.computeIfAbsent(who, first -> new ArrayList<>())
+                                        .add(new Rule(acl, hosts)));
             }
         }
         for (UserMembership one : memberships) {

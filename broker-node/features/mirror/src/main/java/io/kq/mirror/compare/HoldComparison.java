@@ -54,16 +54,15 @@ final class HoldComparison {
                 .image()
                 .groupConfigs()
                 .byGroup()
-                .forEach(
-                        (id, configs) -> {
-                            if (setsDelay(configs)) {
-                                round.local()
-                                        .groups()
-                                        .queuePositions(id)
-                                        .keySet()
-                                        .forEach(partition -> queueTopics.add(partition.topic()));
-                            }
-                        });
+                .forEach((id, configs) -> {
+                    if (setsDelay(configs)) {
+                        round.local()
+                                .groups()
+                                .queuePositions(id)
+                                .keySet()
+                                .forEach(partition -> queueTopics.add(partition.topic()));
+                    }
+                });
     }
 
     /**

@@ -29,13 +29,12 @@ record HostSpan(BigInteger start, BigInteger end) {
             return Optional.empty();
         }
         return bytes(parts[0].replaceAll("[\\[\\]]|%.*", ""))
-                .map(
-                        address ->
-                                of(
-                                        address,
-                                        parts.length > 1
-                                                ? Integer.parseInt(parts[1])
-                                                : Byte.SIZE * address.length));
+                .map(address ->
+                        of(
+                                address,
+                                parts.length > 1
+                                        ? Integer.parseInt(parts[1])
+                                        : Byte.SIZE * address.length));
     }
 
     private static HostSpan of(byte[] address, int prefixBits) {

@@ -53,21 +53,19 @@ record LoginComparison(Round round, Predicate<Principal> relevant) {
             Map<String, Map<ScramMechanism, ScramCredential>> here, ClusterBackup.Rules rules) {
         Map<String, Set<ScramCredential>> there = new HashMap<>();
         rules.credentials()
-                .forEach(
-                        one ->
-                                there.computeIfAbsent(one.user(), first -> new HashSet<>())
-                                        .add(one.credential()));
-        here.forEach(
-                (user, credentials) -> {
-                    if (!there.containsKey(user)) {
-                        reportOnlyHere(user);
-                    } else if (!Set.copyOf(credentials.values()).equals(there.get(user))) {
-                        report(
-                                user,
-                                " may have another password here than on the source. Delete the"
-                                        + " user here to copy it.");
-                    }
-                });
+                .forEach(one ->
+                        there.computeIfAbsent(one.user(), first -> new HashSet<>())
+                                .add(one.credential()));
+        here.forEach((user, credentials) -> {
+            if (!there.containsKey(user)) {
+                reportOnlyHere(user);
+            } else if (!Set.copyOf(credentials.values()).equals(there.get(user))) {
+                report(
+                        user,
+                        " may have another password here than on the source. Delete the"
+                                + " user here to copy it.");
+            }
+        });
     }
 
     private void compareNames(Map<String, Map<ScramMechanism, ScramCredential>> here) {

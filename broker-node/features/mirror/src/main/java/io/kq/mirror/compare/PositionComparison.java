@@ -38,13 +38,9 @@ record PositionComparison(Round round, GroupSnapshot snapshot) {
                 compare(group, name, here.startOffset(), there, end);
                 position.getValue()
                         .finished()
-                        .ifPresent(
-                                jobs ->
-                                        compareJobs(
-                                                group,
-                                                name,
-                                                here,
-                                                jobs.within(here.startOffset(), end)));
+                        .ifPresent(jobs ->
+                                compareJobs(
+                                        group, name, here, jobs.within(here.startOffset(), end)));
             }
         }
     }
@@ -103,20 +99,17 @@ record PositionComparison(Round round, GroupSnapshot snapshot) {
                 groups.ids().stream().filter(Names.groups(round.link().selection())).toList()) {
             groups.offsets(id).stream()
                     .filter(at -> belongsToSource(at, shown.containsKey(id)))
-                    .map(
-                            at ->
-                                    new TopicPartition(
-                                            at.partition().topic(), at.partition().partition()))
+                    .map(at ->
+                            new TopicPartition(at.partition().topic(), at.partition().partition()))
                     .filter(partition -> !shown.getOrDefault(id, Set.of()).contains(partition))
                     .findFirst()
-                    .map(
-                            partition ->
-                                    "Group '"
-                                            + id
-                                            + "' keeps an offset of "
-                                            + partition
-                                            + " that the source no longer has. Delete it here if it"
-                                            + " should start over.")
+                    .map(partition ->
+                            "Group '"
+                                    + id
+                                    + "' keeps an offset of "
+                                    + partition
+                                    + " that the source no longer has. Delete it here if it"
+                                    + " should start over.")
                     .ifPresent(round.report()::warn);
         }
     }
@@ -143,10 +136,9 @@ record PositionComparison(Round round, GroupSnapshot snapshot) {
                 .image()
                 .topic(name)
                 .flatMap(TopicImage::mirror)
-                .filter(
-                        topic ->
-                                round.covers(name)
-                                        && topic.isReadOnly()
-                                        && topic.mirror().equals(round.link().name()));
+                .filter(topic ->
+                        round.covers(name)
+                                && topic.isReadOnly()
+                                && topic.mirror().equals(round.link().name()));
     }
 }

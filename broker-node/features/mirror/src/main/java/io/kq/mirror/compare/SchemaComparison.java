@@ -37,22 +37,21 @@ record SchemaComparison(Round round, RegistryReading reading, RegistryState loca
                         (one, other) -> one.version() > other.version() ? one : other);
             }
         }
-        latest.forEach(
-                (subject, there) -> {
-                    if (local.newestFirst(subject)
-                            .filter(this::counts)
-                            .findFirst()
-                            .filter(here -> here.id() == there.id())
-                            .isEmpty()) {
-                        report(
-                                subject,
-                                "The latest schema of subject '"
-                                        + subject
-                                        + "' has the id "
-                                        + there.id()
-                                        + " on the source, but not here.");
-                    }
-                });
+        latest.forEach((subject, there) -> {
+            if (local.newestFirst(subject)
+                    .filter(this::counts)
+                    .findFirst()
+                    .filter(here -> here.id() == there.id())
+                    .isEmpty()) {
+                report(
+                        subject,
+                        "The latest schema of subject '"
+                                + subject
+                                + "' has the id "
+                                + there.id()
+                                + " on the source, but not here.");
+            }
+        });
     }
 
     /** Not a version that is newer than the reading. */

@@ -110,10 +110,8 @@ record TopicComparison(Round round, List<String> topics) {
     /** Only on a former source, where a topic is older than its copy. */
     private void warnOfDeletedTopics() {
         if (round.target().topics().stream()
-                .noneMatch(
-                        topic ->
-                                topic.createdAtMillis()
-                                        < topic.mirror().orElseThrow().sinceMillis())) {
+                .noneMatch(topic ->
+                        topic.createdAtMillis() < topic.mirror().orElseThrow().sinceMillis())) {
             return;
         }
         round.target().image().topics().values().stream()
@@ -121,12 +119,11 @@ record TopicComparison(Round round, List<String> topics) {
                 .map(TopicImage::name)
                 .filter(Names.topics(round.link().selection()))
                 .filter(name -> round.covers(name) && !round.cluster().topics().containsKey(name))
-                .map(
-                        name ->
-                                "Topic '"
-                                        + name
-                                        + "' exists only here. If it was deleted on the source,"
-                                        + " delete it here too.")
+                .map(name ->
+                        "Topic '"
+                                + name
+                                + "' exists only here. If it was deleted on the source,"
+                                + " delete it here too.")
                 .forEach(round.report()::warn);
     }
 }

@@ -171,15 +171,14 @@ record CleanupHolds(Target target) {
         List<TopicImage> held = failedOver();
         return held.stream()
                 .findFirst()
-                .map(
-                        first ->
-                                "Retention and compaction are suspended in "
-                                        + held.size()
-                                        + " topic(s), such as '"
-                                        + first.name()
-                                        + "', because the source may have changed their configs."
-                                        + " They grow until it confirms them, or you "
-                                        + remedy(finished));
+                .map(first ->
+                        "Retention and compaction are suspended in "
+                                + held.size()
+                                + " topic(s), such as '"
+                                + first.name()
+                                + "', because the source may have changed their configs."
+                                + " They grow until it confirms them, or you "
+                                + remedy(finished));
     }
 
     /** An unfinished mirror is also resumed for other reasons, which must delete nothing. */

@@ -75,26 +75,21 @@ record Cutover(Job job, List<String> named) {
         Map<String, List<Long>> ends = new HashMap<>();
         copies.stream()
                 .filter(copy -> copy.state() == MirrorPartition.State.SEALED)
-                .forEach(
-                        copy ->
-                                ends.computeIfAbsent(
-                                                copy.partition().topic(),
-                                                topic -> new ArrayList<>())
-                                        .add(copy.endOffset()));
+                .forEach(copy ->
+                        ends.computeIfAbsent(copy.partition().topic(), topic -> new ArrayList<>())
+                                .add(copy.endOffset()));
         List<TopicImage> ready =
                 topics().stream()
-                        .filter(
-                                topic ->
-                                        ends.getOrDefault(topic.name(), List.of()).size()
-                                                == topic.partitions().size())
+                        .filter(topic ->
+                                ends.getOrDefault(topic.name(), List.of()).size()
+                                        == topic.partitions().size())
                         .toList();
         move(
                 ready.stream()
-                        .map(
-                                topic ->
-                                        topic.mirror()
-                                                .orElseThrow()
-                                                .in(state, requireNonNull(ends.get(topic.name()))))
+                        .map(topic ->
+                                topic.mirror()
+                                        .orElseThrow()
+                                        .in(state, requireNonNull(ends.get(topic.name()))))
                         .toList());
         var unused =
                 job.await(

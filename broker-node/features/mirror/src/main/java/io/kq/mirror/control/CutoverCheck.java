@@ -25,21 +25,18 @@ final class CutoverCheck {
         return copies.stream()
                 .filter(copy -> copy.state() != state)
                 .findFirst()
-                .map(
-                        copy ->
-                                (copy.partition() + " is " + copy.state() + ". " + copy.detail())
-                                        .strip());
+                .map(copy ->
+                        (copy.partition() + " is " + copy.state() + ". " + copy.detail()).strip());
     }
 
     /** The first copy that does not follow its source closely. */
     static Optional<String> notFollowing(List<MirrorPartition> copies) {
         return notIn(State.COPYING, copies)
-                .or(
-                        () ->
-                                copies.stream()
-                                        .filter(copy -> copy.lagMillis() > LAG_MAX.toMillis())
-                                        .findFirst()
-                                        .map(copy -> copy.partition() + " has a backlog."));
+                .or(() ->
+                        copies.stream()
+                                .filter(copy -> copy.lagMillis() > LAG_MAX.toMillis())
+                                .findFirst()
+                                .map(copy -> copy.partition() + " has a backlog."));
     }
 
     /** The first copy that lacks a record or a marker of the source. */
@@ -77,11 +74,10 @@ final class CutoverCheck {
         }
         return snapshot.awaited(copies)
                 .map(MirrorPartition::partition)
-                .map(
-                        partition ->
-                                partition
-                                        + (snapshot.unavailable().contains(partition)
-                                                ? " is unavailable on the source."
-                                                : " is behind or has an open transaction."));
+                .map(partition ->
+                        partition
+                                + (snapshot.unavailable().contains(partition)
+                                        ? " is unavailable on the source."
+                                        : " is behind or has an open transaction."));
     }
 }

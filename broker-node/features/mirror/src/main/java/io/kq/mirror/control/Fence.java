@@ -33,12 +33,11 @@ record Fence(Job job) {
                 job.source()
                         .admin()
                         .acls()
-                        .orElseThrow(
-                                () ->
-                                        Job.refusal(
-                                                "The source has no authorizer, so it cannot be"
-                                                        + " fenced. Stop its producers, and promote"
-                                                        + " without --fence."))
+                        .orElseThrow(() ->
+                                Job.refusal(
+                                        "The source has no authorizer, so it cannot be"
+                                                + " fenced. Stop its producers, and promote"
+                                                + " without --fence."))
                         .bindings();
         List<String> fenced =
                 topics.stream()

@@ -122,13 +122,12 @@ record LateWrites(
         Map<TopicPartition, MirrorPartition> late = new TreeMap<>(partitions);
         late.keySet().retainAll(cutovers.keySet());
         late.keySet().removeAll(ends.keySet());
-        cutovers.forEach(
-                (partition, one) -> {
-                    long end = ends.getOrDefault(partition, -1L);
-                    if (end > Math.max(one.endOffset(), one.sourceEndOffset())) {
-                        late.put(partition, one.withSourceEnd(end));
-                    }
-                });
+        cutovers.forEach((partition, one) -> {
+            long end = ends.getOrDefault(partition, -1L);
+            if (end > Math.max(one.endOffset(), one.sourceEndOffset())) {
+                late.put(partition, one.withSourceEnd(end));
+            }
+        });
         return late;
     }
 

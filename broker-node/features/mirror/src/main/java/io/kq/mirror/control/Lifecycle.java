@@ -321,10 +321,9 @@ record Lifecycle(Job job) {
     private Optional<String> refreshLateWrites(Report report) {
         List<TopicImage> promoted =
                 job.target().topics().stream()
-                        .filter(
-                                topic ->
-                                        topic.mirror().orElseThrow().state()
-                                                == MirroredTopic.State.PROMOTED)
+                        .filter(topic ->
+                                topic.mirror().orElseThrow().state()
+                                        == MirroredTopic.State.PROMOTED)
                         .toList();
         if (promoted.isEmpty() && job.target().link().state() != MirrorLink.State.PROMOTED) {
             refreshAfterFailover(report);

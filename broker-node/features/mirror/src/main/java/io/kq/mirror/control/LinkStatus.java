@@ -98,22 +98,19 @@ final class LinkStatus {
         Losses losses = new Losses(image.mirrors(), link.name());
         return leaders.describeAll(
                         topics.stream().filter(TopicImage::isReadOnly).toList(), image.index())
-                .thenApply(
-                        copies ->
-                                new MirrorDescription(
-                                        link.name(),
-                                        link.sourceClusterId(),
-                                        link.state(),
-                                        link.selection(),
-                                        late.addTo(
-                                                Stream.concat(
-                                                                copies.stream(),
-                                                                cutOver(topics).stream())
-                                                        .map(losses::recall)
-                                                        .map(this::withSourceEnd)
-                                                        .toList()),
-                                        problems,
-                                        sync.groupsAgeMillis(clock.nanoTime())));
+                .thenApply(copies ->
+                        new MirrorDescription(
+                                link.name(),
+                                link.sourceClusterId(),
+                                link.state(),
+                                link.selection(),
+                                late.addTo(
+                                        Stream.concat(copies.stream(), cutOver(topics).stream())
+                                                .map(losses::recall)
+                                                .map(this::withSourceEnd)
+                                                .toList()),
+                                problems,
+                                sync.groupsAgeMillis(clock.nanoTime())));
     }
 
     /** A leader that does not fetch knows an old end, or none. */

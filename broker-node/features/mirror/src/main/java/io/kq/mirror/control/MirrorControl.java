@@ -62,10 +62,9 @@ public final class MirrorControl {
     public void tidy() {
         tasks.expire();
         statuses.keySet()
-                .removeIf(
-                        name ->
-                                !changing.containsKey(name)
-                                        && controller.image().mirrors().link(name).isEmpty());
+                .removeIf(name ->
+                        !changing.containsKey(name)
+                                && controller.image().mirrors().link(name).isEmpty());
     }
 
     public void close() {
@@ -113,15 +112,14 @@ public final class MirrorControl {
                         : List.of(mirrors.require(MirrorLink.requireName(name)));
         List<CompletableFuture<MirrorDescription>> all =
                 links.stream()
-                        .map(
-                                link ->
-                                        status(link.name())
-                                                .describe(
-                                                        link,
-                                                        controller.image(),
-                                                        controller.clock(),
-                                                        leaders)
-                                                .thenApply(status(link.name()).deviations()::addTo))
+                        .map(link ->
+                                status(link.name())
+                                        .describe(
+                                                link,
+                                                controller.image(),
+                                                controller.clock(),
+                                                leaders)
+                                        .thenApply(status(link.name()).deviations()::addTo))
                         .toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
                 .thenApply(done -> all.stream().map(CompletableFuture::join).toList());

@@ -126,12 +126,11 @@ final class Promotion {
         Set<AclBinding> acls = job.target().image().acls().bindings();
         job.target().topics(command.topics()).stream()
                 .filter(topic -> acls.contains(SourceAcls.fence(topic.name())))
-                .forEach(
-                        topic ->
-                                report.warn(
-                                        "An ACL here denies all writes to topic '"
-                                                + topic.name()
-                                                + "'. Remove it if it is an earlier fence."));
+                .forEach(topic ->
+                        report.warn(
+                                "An ACL here denies all writes to topic '"
+                                        + topic.name()
+                                        + "'. Remove it if it is an earlier fence."));
     }
 
     /** A broker that has just reached its controller again gets a quiet period to catch up. */
@@ -299,11 +298,9 @@ final class Promotion {
         if (!ends.equals(lastEnds)) {
             Stream<String> grown =
                     ends.entrySet().stream()
-                            .filter(
-                                    end ->
-                                            end.getValue()
-                                                    > lastEnds.getOrDefault(
-                                                            end.getKey(), Long.MAX_VALUE))
+                            .filter(end ->
+                                    end.getValue()
+                                            > lastEnds.getOrDefault(end.getKey(), Long.MAX_VALUE))
                             .map(end -> end.getKey().toString())
                             .sorted();
             written = Stream.concat(grown, written.stream()).distinct().toList();

@@ -26,27 +26,23 @@ final class RepeatedWork {
         for (String topic : topics.stream().filter(name -> name.endsWith("-changelog")).toList()) {
             List<String> owners =
                     groups.stream().filter(group -> topic.startsWith(group + "-")).toList();
-            owners.forEach(
-                    group ->
-                            changelogs
-                                    .computeIfAbsent(group, first -> new ArrayList<>())
-                                    .add(topic));
+            owners.forEach(group ->
+                    changelogs.computeIfAbsent(group, first -> new ArrayList<>()).add(topic));
             if (owners.isEmpty()) {
                 unowned.add(topic);
             }
         }
         List<String> warnings = new ArrayList<>();
-        changelogs.forEach(
-                (group, own) ->
-                        warnings.add(
-                                "The state of group '"
-                                        + group
-                                        + "' may count records twice, also with exactly-once: it"
-                                        + " can be newer than the group's offsets."
-                                        + GUIDE
-                                        + " It is in "
-                                        + named(own)
-                                        + "."));
+        changelogs.forEach((group, own) ->
+                warnings.add(
+                        "The state of group '"
+                                + group
+                                + "' may count records twice, also with exactly-once: it"
+                                + " can be newer than the group's offsets."
+                                + GUIDE
+                                + " It is in "
+                                + named(own)
+                                + "."));
         if (!unowned.isEmpty()) {
             warnings.add("No group has offsets for the state in " + named(unowned) + "." + GUIDE);
         }

@@ -35,32 +35,29 @@ record StaleBrokers(Map<Broker, ControllerContact> contacts) {
                 new HashMap<>(round.source().controllerContacts(originals));
         // Any other broker matters only if it is cut off, because it still serves ACLs and configs.
         contacts.entrySet()
-                .removeIf(
-                        one ->
-                                one.getValue() != ControllerContact.CUT_OFF
-                                        && !replaceable.contains(one.getKey()));
+                .removeIf(one ->
+                        one.getValue() != ControllerContact.CUT_OFF
+                                && !replaceable.contains(one.getKey()));
         return new StaleBrokers(contacts);
     }
 
     Optional<String> cutOff() {
         return first(ControllerContact.CUT_OFF)
-                .map(
-                        broker ->
-                                "The source's broker "
-                                        + broker
-                                        + " does not reach its controller, so other brokers may"
-                                        + " have newer records, ACLs and configs.");
+                .map(broker ->
+                        "The source's broker "
+                                + broker
+                                + " does not reach its controller, so other brokers may"
+                                + " have newer records, ACLs and configs.");
     }
 
     Optional<String> unknown() {
         return first(ControllerContact.UNKNOWN)
-                .map(
-                        broker ->
-                                "The source's broker "
-                                        + broker
-                                        + " does not show whether it reaches its controller, so it"
-                                        + " may be a replaced leader. Allow the mirror to describe"
-                                        + " the cluster, or check the source's health yourself.");
+                .map(broker ->
+                        "The source's broker "
+                                + broker
+                                + " does not show whether it reaches its controller, so it"
+                                + " may be a replaced leader. Allow the mirror to describe"
+                                + " the cluster, or check the source's health yourself.");
     }
 
     Optional<String> unreachable() {

@@ -170,18 +170,17 @@ final class SyncLoop implements Worker.Loop {
         holds.review(round);
         MirrorsImage mirrors = target.image().mirrors();
         target.noted(MirrorNote.Kind.GAP)
-                .forEach(
-                        partition ->
-                                round.report()
-                                        .differs(
-                                                partition
-                                                        + ": "
-                                                        + mirrors.note(
-                                                                        link.name(),
-                                                                        MirrorNote.Kind.GAP,
-                                                                        partition)
-                                                                .orElse("")
-                                                        + " 'kq mirror resume' clears this."));
+                .forEach(partition ->
+                        round.report()
+                                .differs(
+                                        partition
+                                                + ": "
+                                                + mirrors.note(
+                                                                link.name(),
+                                                                MirrorNote.Kind.GAP,
+                                                                partition)
+                                                        .orElse("")
+                                                + " 'kq mirror resume' clears this."));
         return round.report().differences();
     }
 

@@ -133,10 +133,9 @@ record Verification(Job job, List<String> named, List<String> accepted) {
         List<MirrorPartition> comparable = new ArrayList<>();
         Stream.concat(copies.stream(), LinkStatus.cutOver(topics).stream())
                 .filter(copy -> named.isEmpty() || named.contains(copy.partition().topic()))
-                .forEach(
-                        copy ->
-                                compareEnd(copy, ends.get(copy.partition()), round.report())
-                                        .ifPresent(comparable::add));
+                .forEach(copy ->
+                        compareEnd(copy, ends.get(copy.partition()), round.report())
+                                .ifPresent(comparable::add));
         if (!snapshot.groups().isEmpty()) {
             if (awaited.isEmpty()) {
                 job.status().sync().groups(round.whole(), snapshot, copies);
@@ -161,12 +160,10 @@ record Verification(Job job, List<String> named, List<String> accepted) {
         return snapshot.blockers(copies).stream().anyMatch(round::covers)
                 || copies.stream()
                         .filter(copy -> round.covers(copy.partition().topic()))
-                        .anyMatch(
-                                copy ->
-                                        copy.endOffset()
-                                                < snapshot.ends()
-                                                        .getOrDefault(
-                                                                copy.partition(), Long.MAX_VALUE));
+                        .anyMatch(copy ->
+                                copy.endOffset()
+                                        < snapshot.ends()
+                                                .getOrDefault(copy.partition(), Long.MAX_VALUE));
     }
 
     /** Listing the groups needs every broker of the source. Comparing a partition does not. */
@@ -223,29 +220,22 @@ record Verification(Job job, List<String> named, List<String> accepted) {
                 new TreeMap<>(
                         partitions.stream()
                                 .collect(
-                                        Collectors.groupingBy(
-                                                one ->
-                                                        image.topic(one.partition().topic())
-                                                                .map(
-                                                                        topic ->
-                                                                                topic.partitions()
-                                                                                        .get(
-                                                                                                one.partition()
-                                                                                                        .partition())
-                                                                                        .leader())
-                                                                .orElse(
-                                                                        PartitionImage
-                                                                                .NO_LEADER))));
+                                        Collectors.groupingBy(one ->
+                                                image.topic(one.partition().topic())
+                                                        .map(topic ->
+                                                                topic.partitions()
+                                                                        .get(
+                                                                                one.partition()
+                                                                                        .partition())
+                                                                        .leader())
+                                                        .orElse(PartitionImage.NO_LEADER))));
         UUID run = target.local().newRequestId();
         long total = size(partitions);
         job.task().report("Comparing the records", 0, total);
         while (!running.isEmpty()) {
             Map<Integer, CompletableFuture<MirrorTask>> polls = new TreeMap<>();
-            running.forEach(
-                    (node, led) ->
-                            polls.put(
-                                    node,
-                                    target.leaders().compare(node, run, target.mirror(), led)));
+            running.forEach((node, led) ->
+                    polls.put(node, target.leaders().compare(node, run, target.mirror(), led)));
             long left = 0;
             for (var poll : polls.entrySet()) {
                 try {

@@ -151,12 +151,10 @@ public final class BatchCopies {
         boolean same =
                 a.size() == b.size()
                         && IntStream.range(0, a.size())
-                                .allMatch(
-                                        i ->
-                                                a.get(i).key().equals(b.get(i).key())
-                                                        && Arrays.equals(
-                                                                a.get(i).value(),
-                                                                b.get(i).value()));
+                                .allMatch(i ->
+                                        a.get(i).key().equals(b.get(i).key())
+                                                && Arrays.equals(
+                                                        a.get(i).value(), b.get(i).value()));
         return same ? Optional.empty() : Optional.of("headers");
     }
 }

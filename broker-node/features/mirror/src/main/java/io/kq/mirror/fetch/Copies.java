@@ -63,10 +63,8 @@ public final class Copies {
                             localBroker
                                     .partitions()
                                     .leaderOf(new TopicIdPartition(topic.id(), index)))
-                    .filter(
-                            leader ->
-                                    leader.leaderEpoch()
-                                            == topic.partitions().get(index).leaderEpoch());
+                    .filter(leader ->
+                            leader.leaderEpoch() == topic.partitions().get(index).leaderEpoch());
         } catch (RejectedException notLeadingYet) {
             return Optional.empty();
         }
@@ -102,14 +100,13 @@ public final class Copies {
     /** Forgets the partitions that have moved or become writable, and measures the others. */
     public List<MirrorMetrics.Sample> sample() {
         byLeader.keySet()
-                .removeIf(
-                        leader ->
-                                !leader.isLeading()
-                                        || localBroker
-                                                .image()
-                                                .topic(leader.topicId())
-                                                .filter(TopicImage::isReadOnly)
-                                                .isEmpty());
+                .removeIf(leader ->
+                        !leader.isLeading()
+                                || localBroker
+                                        .image()
+                                        .topic(leader.topicId())
+                                        .filter(TopicImage::isReadOnly)
+                                        .isEmpty());
         MetadataImage image = localBroker.image();
         List<MirrorMetrics.Sample> samples = new ArrayList<>();
         for (String mirror : image.mirrors().links().keySet()) {

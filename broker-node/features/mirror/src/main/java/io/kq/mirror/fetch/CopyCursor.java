@@ -220,14 +220,13 @@ final class CopyCursor {
         OptionalLong first = tail.difference();
         String why = first.isPresent() ? otherRecordAt(first.getAsLong()) : divergence;
         tail.tailStart()
-                .ifPresent(
-                        start ->
-                                stop(
-                                        why
-                                                + " The records from offset "
-                                                + start
-                                                + " may exist only here; save them before a"
-                                                + " resync."));
+                .ifPresent(start ->
+                        stop(
+                                why
+                                        + " The records from offset "
+                                        + start
+                                        + " may exist only here; save them before a"
+                                        + " resync."));
     }
 
     private List<BatchBytes> continuation(List<BatchBytes> batches, long startOffset) {

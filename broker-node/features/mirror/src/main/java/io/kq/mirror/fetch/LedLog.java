@@ -265,24 +265,23 @@ public final class LedLog implements CopyLog {
     Collection<Long> abortOpenTransactions() {
         Map<Long, Long> open = leader.log().transactions().openTransactions();
         Map<Long, ProducerState> states = open.isEmpty() ? Map.of() : leader.log().producers();
-        open.forEach(
-                (producerId, firstOffset) -> {
-                    ProducerState state = requireNonNull(states.get(producerId));
-                    // After a failure, the transaction is still open at the next call.
-                    var unused =
-                            localBroker
-                                    .requests()
-                                    .log()
-                                    .producers()
-                                    .abort(
-                                            new OpenTransaction(
-                                                    leader.log().partition(),
-                                                    producerId,
-                                                    state.epoch(),
-                                                    state.coordinatorEpoch(),
-                                                    firstOffset))
-                                    .exceptionally(Bugs.orSkip("Failed to abort a transaction"));
-                });
+        open.forEach((producerId, firstOffset) -> {
+            ProducerState state = requireNonNull(states.get(producerId));
+            // After a failure, the transaction is still open at the next call.
+            var unused =
+                    localBroker
+                            .requests()
+                            .log()
+                            .producers()
+                            .abort(
+                                    new OpenTransaction(
+                                            leader.log().partition(),
+                                            producerId,
+                                            state.epoch(),
+                                            state.coordinatorEpoch(),
+                                            firstOffset))
+                            .exceptionally(Bugs.orSkip("Failed to abort a transaction"));
+        });
         return open.values();
     }
 }

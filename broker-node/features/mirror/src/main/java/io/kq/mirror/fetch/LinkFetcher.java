@@ -76,13 +76,8 @@ public final class LinkFetcher implements Worker.Loop {
             } catch (SourceException e) {
                 end();
                 led.keySet()
-                        .forEach(
-                                copy ->
-                                        copy.retry(
-                                                "Node "
-                                                        + localBroker.nodeId()
-                                                        + ": "
-                                                        + e.getMessage()));
+                        .forEach(copy ->
+                                copy.retry("Node " + localBroker.nodeId() + ": " + e.getMessage()));
             }
         }
         if (!fetchers.isEmpty()) {
@@ -107,28 +102,23 @@ public final class LinkFetcher implements Worker.Loop {
                         .cluster(led.values().stream().map(TopicImage::name).distinct().toList())
                         .requireSourceOf(link);
         Map<Broker, Map<PartitionCopy, Route>> wanted = new HashMap<>();
-        led.forEach(
-                (copy, topic) ->
-                        routeOf(copy, topic, cluster)
-                                .ifPresent(
-                                        route ->
-                                                wanted.computeIfAbsent(
-                                                                route.leader(),
-                                                                leader -> new LinkedHashMap<>())
-                                                        .put(copy, route)));
+        led.forEach((copy, topic) ->
+                routeOf(copy, topic, cluster)
+                        .ifPresent(route ->
+                                wanted.computeIfAbsent(
+                                                route.leader(), leader -> new LinkedHashMap<>())
+                                        .put(copy, route)));
         Map.copyOf(fetchers)
-                .forEach(
-                        (broker, running) -> {
-                            if (!wanted.containsKey(broker) || !running.file().equals(file)) {
-                                running.worker().close();
-                                fetchers.remove(broker);
-                            }
-                        });
-        wanted.forEach(
-                (broker, routes) ->
-                        fetchers.computeIfAbsent(broker, absent -> start(broker, routes, file))
-                                .fetcher()
-                                .assign(routes));
+                .forEach((broker, running) -> {
+                    if (!wanted.containsKey(broker) || !running.file().equals(file)) {
+                        running.worker().close();
+                        fetchers.remove(broker);
+                    }
+                });
+        wanted.forEach((broker, routes) ->
+                fetchers.computeIfAbsent(broker, absent -> start(broker, routes, file))
+                        .fetcher()
+                        .assign(routes));
     }
 
     private Running start(Broker broker, Map<PartitionCopy, Route> routes, SourceFile file) {

@@ -59,26 +59,20 @@ public record NodeCluster(
 
     @Override
     public void alterConfigs(ConfigResource resource, List<ConfigEdit> edits) {
-        call(
-                context ->
-                        controller
-                                .requests()
-                                .admin()
-                                .configs()
-                                .alter(context, newRequestId(), resource, edits, false));
+        call(context ->
+                controller
+                        .requests()
+                        .admin()
+                        .configs()
+                        .alter(context, newRequestId(), resource, edits, false));
         awaitImage();
     }
 
     @Override
     public void deleteTopic(TopicImage topic) {
         DeleteTopic deletion = new DeleteTopic(topic.name(), Optional.of(topic.id()), false);
-        call(
-                context ->
-                        controller
-                                .requests()
-                                .admin()
-                                .topics()
-                                .delete(context, newRequestId(), deletion));
+        call(context ->
+                controller.requests().admin().topics().delete(context, newRequestId(), deletion));
     }
 
     @Override

@@ -45,13 +45,8 @@ record NodeGroups(NodeCluster node, GroupRequests groups) implements LocalGroups
         do {
             String after = ids.isEmpty() ? "" : ids.get(ids.size() - 1);
             page =
-                    node.call(
-                            context ->
-                                    admin.list(
-                                            context,
-                                            TransactionAdmin.Filter.ALL,
-                                            after,
-                                            IDS_PER_PAGE));
+                    node.call(context ->
+                            admin.list(context, TransactionAdmin.Filter.ALL, after, IDS_PER_PAGE));
             page.forEach(one -> ids.add(one.id()));
         } while (page.size() == IDS_PER_PAGE);
         return ids;
@@ -71,12 +66,11 @@ record NodeGroups(NodeCluster node, GroupRequests groups) implements LocalGroups
     public Map<NamedPartition, SharePosition> queuePositions(String group) {
         Map<NamedPartition, SharePosition> positions = new HashMap<>();
         for (var entry :
-                ifExists(
-                        context ->
-                                groups.share()
-                                        .offsets()
-                                        .positions(context, group)
-                                        .thenApply(all -> List.copyOf(all.entrySet())))) {
+                ifExists(context ->
+                        groups.share()
+                                .offsets()
+                                .positions(context, group)
+                                .thenApply(all -> List.copyOf(all.entrySet())))) {
             for (NamedPartition name : groups.partitions().named(List.of(entry.getKey()))) {
                 positions.put(
                         name,

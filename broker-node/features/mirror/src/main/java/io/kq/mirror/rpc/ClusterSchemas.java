@@ -41,10 +41,9 @@ public record ClusterSchemas(
                         MirrorControllerServiceGrpc.getGetSchemaPollMethod(),
                         request.build(),
                         TIMEOUT)
-                .thenApply(
-                        response ->
-                                response.hasAgeNanos()
-                                        ? Optional.of(Duration.ofNanos(response.getAgeNanos()))
-                                        : Optional.empty());
+                .thenApply(response ->
+                        response.hasAgeNanos()
+                                ? Optional.of(Duration.ofNanos(response.getAgeNanos()))
+                                : Optional.empty());
     }
 }

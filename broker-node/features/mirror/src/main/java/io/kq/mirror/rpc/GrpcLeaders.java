@@ -33,11 +33,8 @@ public record GrpcLeaders(NodeChannels channels) implements Leaders {
                         MirrorLeaderServiceGrpc.getDescribeCopiesMethod(),
                         request,
                         TIMEOUT)
-                .thenApply(
-                        response ->
-                                response.getPartitionsList().stream()
-                                        .map(MirrorCodec::fromProto)
-                                        .toList());
+                .thenApply(response ->
+                        response.getPartitionsList().stream().map(MirrorCodec::fromProto).toList());
     }
 
     @Override

@@ -88,10 +88,9 @@ public final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase
                             .clearPartitions()
                             .addAllPartitions(
                                     mirror.getPartitionsList().stream()
-                                            .filter(
-                                                    one ->
-                                                            caller.mayDescribe(
-                                                                    Resource.topic(one.getTopic())))
+                                            .filter(one ->
+                                                    caller.mayDescribe(
+                                                            Resource.topic(one.getTopic())))
                                             .toList())
                             .clearProblems()
                             .addAllProblems(
@@ -110,11 +109,10 @@ public final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase
         Supplier<CompletableFuture<StartMirrorTaskResponse>> local =
                 () ->
                         control.start(id, request.getName(), command)
-                                .thenApply(
-                                        task ->
-                                                StartMirrorTaskResponse.newBuilder()
-                                                        .setTask(MirrorCodec.toProto(task))
-                                                        .build());
+                                .thenApply(task ->
+                                        StartMirrorTaskResponse.newBuilder()
+                                                .setTask(MirrorCodec.toProto(task))
+                                                .build());
         Answers.unary(
                 observer,
                 () -> atController(MirrorServiceGrpc.getStartMirrorTaskMethod(), request, local),
@@ -128,11 +126,10 @@ public final class MirrorService extends MirrorServiceGrpc.MirrorServiceImplBase
         Supplier<CompletableFuture<GetMirrorTaskResponse>> local =
                 () ->
                         control.poll(id)
-                                .thenApply(
-                                        task ->
-                                                GetMirrorTaskResponse.newBuilder()
-                                                        .setTask(MirrorCodec.toProto(task))
-                                                        .build());
+                                .thenApply(task ->
+                                        GetMirrorTaskResponse.newBuilder()
+                                                .setTask(MirrorCodec.toProto(task))
+                                                .build());
         Answers.unary(
                 observer,
                 () -> atController(MirrorServiceGrpc.getGetMirrorTaskMethod(), request, local),

@@ -92,10 +92,8 @@ record ImportMode(Target target) {
         String source = target.link().sourceClusterId();
         target.put(
                 mirrors.links().values().stream()
-                        .filter(
-                                other ->
-                                        !other.isFinished()
-                                                && !other.sourceClusterId().equals(source))
+                        .filter(other ->
+                                !other.isFinished() && !other.sourceClusterId().equals(source))
                         .map(MirrorLink::name)
                         .filter(name -> !mirrors.noted(name, MirrorNote.Kind.REGISTRY).isEmpty())
                         .map(name -> MirrorNotes.REGISTRY_SHARED.note(name, true))
@@ -132,9 +130,8 @@ record ImportMode(Target target) {
     private boolean isAlone() {
         MirrorsImage mirrors = target.image().mirrors();
         return mirrors.links().keySet().stream()
-                .allMatch(
-                        name ->
-                                name.equals(target.mirror())
-                                        || mirrors.noted(name, MirrorNote.Kind.REGISTRY).isEmpty());
+                .allMatch(name ->
+                        name.equals(target.mirror())
+                                || mirrors.noted(name, MirrorNote.Kind.REGISTRY).isEmpty());
     }
 }

@@ -51,11 +51,10 @@ public record RegistryLog(Map<TopicPartition, Long> ends, int highestId, Registr
             return true;
         }
         return now.entrySet().stream()
-                .anyMatch(
-                        end -> {
-                            long added = end.getValue() - ends.getOrDefault(end.getKey(), 0L);
-                            return added != 0 && added != copiedRecords(end.getKey(), local);
-                        });
+                .anyMatch(end -> {
+                    long added = end.getValue() - ends.getOrDefault(end.getKey(), 0L);
+                    return added != 0 && added != copiedRecords(end.getKey(), local);
+                });
     }
 
     private long copiedRecords(TopicPartition log, RegistryState local) {

@@ -88,13 +88,12 @@ final class SchemaImport {
         Function<SubjectVersion, Optional<SchemaDefinition>> references =
                 name -> state.version(name).flatMap(one -> state.definition(one.id()));
         return state.version(version.key())
-                .filter(
-                        here ->
-                                here.id() == version.id()
-                                        && StoredForm.matches(
-                                                state.describe(here).definition(),
-                                                version.definition(),
-                                                references))
+                .filter(here ->
+                        here.id() == version.id()
+                                && StoredForm.matches(
+                                        state.describe(here).definition(),
+                                        version.definition(),
+                                        references))
                 .isPresent();
     }
 
@@ -137,22 +136,19 @@ final class SchemaImport {
         reading.source().subjects().forEach(subject -> configs.put(subject, SubjectConfig.NONE));
         reading.source().problems().forEach(problem -> configs.remove(problem.subject()));
         configs.putAll(reading.source().configs());
-        configs.forEach(
-                (subject, config) -> {
-                    SubjectConfig own = state.config(subject).own();
-                    SubjectConfig kept =
-                            replaces
-                                    ? own.mode().map(SubjectConfig::of).orElse(SubjectConfig.NONE)
-                                    : own;
-                    if (!config.or(kept).equals(own)) {
-                        attempt(
-                                new SubjectVersion(subject, 0),
-                                () ->
-                                        registry.alter(
-                                                new SubjectConfigChange(
-                                                        subject, config, replaces, false, false)));
-                    }
-                });
+        configs.forEach((subject, config) -> {
+            SubjectConfig own = state.config(subject).own();
+            SubjectConfig kept =
+                    replaces ? own.mode().map(SubjectConfig::of).orElse(SubjectConfig.NONE) : own;
+            if (!config.or(kept).equals(own)) {
+                attempt(
+                        new SubjectVersion(subject, 0),
+                        () ->
+                                registry.alter(
+                                        new SubjectConfigChange(
+                                                subject, config, replaces, false, false)));
+            }
+        });
     }
 
     static void requireActive(Target target) {

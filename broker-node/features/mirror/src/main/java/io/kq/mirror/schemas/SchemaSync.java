@@ -139,12 +139,9 @@ public final class SchemaSync {
     /** Reports what the background has found, without a request. */
     public void reportProblems(Round round) {
         if (hasRegistry(round)) {
-            failure.ifPresent(
-                    why ->
-                            round.report()
-                                    .differs(
-                                            "The part 'schemas' (see --skip) cannot be copied: "
-                                                    + why));
+            failure.ifPresent(why ->
+                    round.report()
+                            .differs("The part 'schemas' (see --skip) cannot be copied: " + why));
             report(round, progress.problems());
         }
     }
@@ -310,13 +307,12 @@ public final class SchemaSync {
     }
 
     private static void report(Round round, List<ImportProblem> problems) {
-        problems.forEach(
-                problem ->
-                        round.report()
-                                .differs(
-                                        Deviation.SCHEMAS,
-                                        problem.subject(),
-                                        "A schema cannot be copied: " + problem));
+        problems.forEach(problem ->
+                round.report()
+                        .differs(
+                                Deviation.SCHEMAS,
+                                problem.subject(),
+                                "A schema cannot be copied: " + problem));
     }
 
     private static void locked(ReentrantLock lock, Runnable work) {

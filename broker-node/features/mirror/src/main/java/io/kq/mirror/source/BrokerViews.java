@@ -65,11 +65,10 @@ final class BrokerViews {
             if (same != null && same.topicId().equals(topic.topicId())) {
                 Map<Integer, MetadataResponsePartition> theirs = newestPartitions(List.of(same));
                 if (topic.partitions().stream()
-                        .anyMatch(
-                                own ->
-                                        own.leaderEpoch()
-                                                < theirs.getOrDefault(own.partitionIndex(), own)
-                                                        .leaderEpoch())) {
+                        .anyMatch(own ->
+                                own.leaderEpoch()
+                                        < theirs.getOrDefault(own.partitionIndex(), own)
+                                                .leaderEpoch())) {
                     return true;
                 }
             }
@@ -114,13 +113,9 @@ final class BrokerViews {
     List<Broker> undisputedBrokers() {
         List<Broker> listedByAll =
                 brokers().stream()
-                        .filter(
-                                one ->
-                                        current.stream()
-                                                .allMatch(
-                                                        view ->
-                                                                view.brokers().find(one.id())
-                                                                        != null))
+                        .filter(one ->
+                                current.stream()
+                                        .allMatch(view -> view.brokers().find(one.id()) != null))
                         .toList();
         return listedByAll.isEmpty() ? brokers() : listedByAll;
     }

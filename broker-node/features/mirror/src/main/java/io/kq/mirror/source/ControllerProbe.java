@@ -60,13 +60,12 @@ record ControllerProbe(Wire wire, Duration timeout) {
         List<Broker> raft = serving(ApiKeys.DESCRIBE_QUORUM, versions);
         Map<Broker, ApiMessage> quorums = wire.callEach(raft, describeQuorum(), timeout);
         versions.keySet().retainAll(raft);
-        versions.forEach(
-                (broker, apis) ->
-                        contacts.put(
-                                broker,
-                                quorums.get(broker) instanceof DescribeQuorumResponseData quorum
-                                        ? of(quorum, broker.id(), apis)
-                                        : ControllerContact.CUT_OFF));
+        versions.forEach((broker, apis) ->
+                contacts.put(
+                        broker,
+                        quorums.get(broker) instanceof DescribeQuorumResponseData quorum
+                                ? of(quorum, broker.id(), apis)
+                                : ControllerContact.CUT_OFF));
         return contacts;
     }
 

@@ -77,14 +77,11 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
                                         Set.of(ConfigResource.Type.GROUP),
                                         new ListConfigResourcesOptions())
                                 .all())
-                .map(
-                        listed ->
-                                Stream.concat(
-                                                listed.stream().map(ConfigResource::name),
-                                                also.stream())
-                                        .distinct()
-                                        .filter(selected)
-                                        .toList())
+                .map(listed ->
+                        Stream.concat(listed.stream().map(ConfigResource::name), also.stream())
+                                .distinct()
+                                .filter(selected)
+                                .toList())
                 .map(groups -> configs(ConfigResource.Type.GROUP, groups, problems))
                 .orElse(Map.of());
     }
@@ -101,17 +98,10 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
                             .toList();
             admin.describeConfigs(some)
                     .values()
-                    .forEach(
-                            (resource, future) ->
-                                    item(
-                                                    "read the configs of '" + resource.name() + "'",
-                                                    future,
-                                                    problems)
-                                            .ifPresent(
-                                                    config ->
-                                                            all.put(
-                                                                    resource.name(),
-                                                                    configs(config))));
+                    .forEach((resource, future) ->
+                            item("read the configs of '" + resource.name() + "'", future, problems)
+                                    .ifPresent(
+                                            config -> all.put(resource.name(), configs(config))));
         }
         return all;
     }
@@ -142,11 +132,9 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
                                 .allTopicNames())
                 .values()
                 .stream()
-                .filter(
-                        topic ->
-                                topic.authorizedOperations() != null
-                                        && !topic.authorizedOperations()
-                                                .contains(AclOperation.READ))
+                .filter(topic ->
+                        topic.authorizedOperations() != null
+                                && !topic.authorizedOperations().contains(AclOperation.READ))
                 .map(topic -> topic.name())
                 .sorted()
                 .toList();
@@ -162,9 +150,8 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
         Map<String, ListConsumerGroupOffsetsSpec> consumers = new HashMap<>();
         listed.stream()
                 .filter(group -> !isShare(group))
-                .forEach(
-                        group ->
-                                consumers.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
+                .forEach(group ->
+                        consumers.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
         var committed =
                 admin.listConsumerGroupOffsets(
                         consumers, new ListConsumerGroupOffsetsOptions().requireStable(stable));
@@ -178,24 +165,21 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
                         admin.listShareGroupOffsets(Map.of(id, new ListShareGroupOffsetsSpec()));
                 item(action, starts.partitionsToOffsetInfo(id), problems)
                         .orElse(Map.of())
-                        .forEach(
-                                (partition, at) ->
-                                        positions.put(
-                                                fromKafka(partition),
-                                                new SourceGroup.Position(
-                                                        at == null ? -1 : at.startOffset(), "")));
+                        .forEach((partition, at) ->
+                                positions.put(
+                                        fromKafka(partition),
+                                        new SourceGroup.Position(
+                                                at == null ? -1 : at.startOffset(), "")));
             } else {
                 item(action, committed.partitionsToOffsetAndMetadata(id), problems)
                         .orElse(Map.of())
-                        .forEach(
-                                (partition, at) -> {
-                                    if (at != null) {
-                                        positions.put(
-                                                fromKafka(partition),
-                                                new SourceGroup.Position(
-                                                        at.offset(), at.metadata()));
-                                    }
-                                });
+                        .forEach((partition, at) -> {
+                            if (at != null) {
+                                positions.put(
+                                        fromKafka(partition),
+                                        new SourceGroup.Position(at.offset(), at.metadata()));
+                            }
+                        });
             }
             boolean active =
                     group.groupState()
@@ -224,10 +208,8 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
     public AccessSettings accessSettings() {
         List<ConfigResource> brokers =
                 await("list the brokers", admin.describeCluster().nodes()).stream()
-                        .map(
-                                node ->
-                                        new ConfigResource(
-                                                ConfigResource.Type.BROKER, node.idString()))
+                        .map(node ->
+                                new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
                         .toList();
         Collection<Config> configs =
                 await("read the brokers' configs", admin.describeConfigs(brokers).all()).values();
@@ -254,11 +236,10 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
         List<Optional<String>> values =
                 brokers.stream()
                         .map(config -> config.get(key))
-                        .map(
-                                entry ->
-                                        entry == null
-                                                ? Optional.of(unlisted)
-                                                : Optional.ofNullable(entry.value()))
+                        .map(entry ->
+                                entry == null
+                                        ? Optional.of(unlisted)
+                                        : Optional.ofNullable(entry.value()))
                         .distinct()
                         .toList();
         return values.size() == 1 ? values.get(0) : Optional.empty();
@@ -295,15 +276,11 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
     public Map<String, Integer> replicationFactors(List<String> topics) {
         Map<String, Integer> factors = new HashMap<>();
         await("describe the topics", admin.describeTopics(topics).allTopicNames())
-                .forEach(
-                        (name, topic) ->
-                                topic.partitions()
-                                        .forEach(
-                                                partition ->
-                                                        factors.merge(
-                                                                name,
-                                                                partition.replicas().size(),
-                                                                Math::min)));
+                .forEach((name, topic) ->
+                        topic.partitions()
+                                .forEach(partition ->
+                                        factors.merge(
+                                                name, partition.replicas().size(), Math::min)));
         return factors;
     }
 
@@ -343,15 +320,13 @@ final class KafkaSourceAdmin implements SourceAdmin, AutoCloseable {
                             name(names, ClientQuotaEntity.CLIENT_ID),
                             name(names, ClientQuotaEntity.IP));
             entry.getValue()
-                    .forEach(
-                            (key, value) -> {
-                                if (entity.problem().isEmpty() && QuotaKind.find(key).isPresent()) {
-                                    quotas.add(new Quota(entity, key, value));
-                                } else {
-                                    unsupported.accept(
-                                            "kq has no quota " + key + " for " + names + ".");
-                                }
-                            });
+                    .forEach((key, value) -> {
+                        if (entity.problem().isEmpty() && QuotaKind.find(key).isPresent()) {
+                            quotas.add(new Quota(entity, key, value));
+                        } else {
+                            unsupported.accept("kq has no quota " + key + " for " + names + ".");
+                        }
+                    });
         }
         return quotas;
     }

@@ -30,10 +30,9 @@ final class LoginPlugins {
     static Optional<Path> directory(SourceFile file) {
         return file.find(DIRECTORY)
                 .map(file.path()::resolveSibling)
-                .or(
-                        () ->
-                                Optional.ofNullable(System.getProperty("kq.home"))
-                                        .map(home -> Path.of(home, "plugins")));
+                .or(() ->
+                        Optional.ofNullable(System.getProperty("kq.home"))
+                                .map(home -> Path.of(home, "plugins")));
     }
 
     static ClassLoader loader(SourceFile file) {

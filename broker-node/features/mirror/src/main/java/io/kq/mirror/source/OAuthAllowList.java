@@ -28,15 +28,14 @@ enum OAuthAllowList {
             return;
         }
         file.properties()
-                .forEach(
-                        (key, value) -> {
-                            if (key.startsWith("sasl.oauthbearer.") && key.endsWith(keySuffix)) {
-                                add(
-                                        this == FILES
-                                                ? new File(value.strip()).getAbsolutePath()
-                                                : value.strip());
-                            }
-                        });
+                .forEach((key, value) -> {
+                    if (key.startsWith("sasl.oauthbearer.") && key.endsWith(keySuffix)) {
+                        add(
+                                this == FILES
+                                        ? new File(value.strip()).getAbsolutePath()
+                                        : value.strip());
+                    }
+                });
     }
 
     private void add(String value) {

@@ -189,11 +189,9 @@ public final class Source implements RemoteCluster {
                 kqAdmin =
                         KqAdmin.open(
                                 ClientProperties.of(file().properties())
-                                        .only(
-                                                key ->
-                                                        !key.equals(COPY_USERS)
-                                                                && !key.equals(
-                                                                        LoginPlugins.DIRECTORY))
+                                        .only(key ->
+                                                !key.equals(COPY_USERS)
+                                                        && !key.equals(LoginPlugins.DIRECTORY))
                                         .client());
             } catch (IllegalArgumentException e) {
                 throw new SourceException("kq's own client cannot use " + file() + ".");

@@ -148,12 +148,10 @@ public final class SourceConnection implements AutoCloseable {
         }
         Map<TopicPartition, Fetched> fetched = new HashMap<>();
         body.responseData(names, response.requestHeader().apiVersion())
-                .forEach(
-                        (partition, one) ->
-                                fetched.put(
-                                        new TopicPartition(
-                                                partition.topic(), partition.partition()),
-                                        fetched(one)));
+                .forEach((partition, one) ->
+                        fetched.put(
+                                new TopicPartition(partition.topic(), partition.partition()),
+                                fetched(one)));
         return fetched;
     }
 
@@ -169,10 +167,8 @@ public final class SourceConnection implements AutoCloseable {
                 ((MemoryRecords) FetchResponse.recordsOrFail(one)).buffer(),
                 Stream.ofNullable(one.abortedTransactions())
                         .flatMap(List::stream)
-                        .map(
-                                aborted ->
-                                        new Fetched.Aborted(
-                                                aborted.producerId(), aborted.firstOffset()))
+                        .map(aborted ->
+                                new Fetched.Aborted(aborted.producerId(), aborted.firstOffset()))
                         .toList());
     }
 
@@ -203,9 +199,8 @@ public final class SourceConnection implements AutoCloseable {
     public Map<TopicPartition, Long> endOffsets(
             SourceCluster cluster, Collection<TopicPartition> partitions) {
         Map<TopicPartition, Route> routes = new HashMap<>();
-        partitions.forEach(
-                partition ->
-                        cluster.route(partition).ifPresent(route -> routes.put(partition, route)));
+        partitions.forEach(partition ->
+                cluster.route(partition).ifPresent(route -> routes.put(partition, route)));
         routes.keySet().removeAll(cluster.unconfirmed());
         Map<TopicPartition, Long> ends = new HashMap<>();
         for (var led : byLeader(routes).entrySet()) {
@@ -231,14 +226,13 @@ public final class SourceConnection implements AutoCloseable {
     private Map<TopicPartition, Long> offsets(
             Broker leader, Map<TopicPartition, Route> routes, long timestamp) {
         var wanted = new HashMap<org.apache.kafka.common.TopicPartition, ListOffsetsPartition>();
-        routes.forEach(
-                (partition, route) ->
-                        wanted.put(
-                                toKafka(partition),
-                                new ListOffsetsPartition()
-                                        .setPartitionIndex(partition.partition())
-                                        .setCurrentLeaderEpoch(route.leaderEpoch())
-                                        .setTimestamp(timestamp)));
+        routes.forEach((partition, route) ->
+                wanted.put(
+                        toKafka(partition),
+                        new ListOffsetsPartition()
+                                .setPartitionIndex(partition.partition())
+                                .setCurrentLeaderEpoch(route.leaderEpoch())
+                                .setTimestamp(timestamp)));
         var request =
                 ListOffsetsRequest.Builder.forConsumer(true, IsolationLevel.READ_UNCOMMITTED)
                         .setTargetTimes(ListOffsetsRequest.toListOffsetsTopics(wanted));

@@ -152,13 +152,10 @@ public record SourceFile(Path path, Map<String, String> properties) {
         }
         String suspects =
                 AdminClientConfig.configNames().stream()
-                        .filter(
-                                key ->
-                                        text.contains(key)
-                                                || (key.endsWith(".location")
-                                                        && find(key)
-                                                                .filter(text::contains)
-                                                                .isPresent()))
+                        .filter(key ->
+                                text.contains(key)
+                                        || (key.endsWith(".location")
+                                                && find(key).filter(text::contains).isPresent()))
                         .sorted()
                         .collect(Collectors.joining(", "));
         return "check "

@@ -31,11 +31,8 @@ public record SourceGroup(
     /** The same share group at these positions. */
     SourceGroup at(Map<TopicPartition, SharePosition> exact) {
         Map<TopicPartition, Position> all = new HashMap<>(positions);
-        exact.forEach(
-                (partition, at) ->
-                        all.put(
-                                partition,
-                                new Position(at.startOffset(), "", Optional.of(at.finished()))));
+        exact.forEach((partition, at) ->
+                all.put(partition, new Position(at.startOffset(), "", Optional.of(at.finished()))));
         return new SourceGroup(id, share, active, all);
     }
 }

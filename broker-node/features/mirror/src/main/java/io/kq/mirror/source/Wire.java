@@ -172,12 +172,11 @@ final class Wire implements AutoCloseable {
         } catch (KafkaException | IllegalStateException e) {
             calls.stream()
                     .filter(Call::isPending)
-                    .forEach(
-                            call ->
-                                    call.fail(
-                                            "sent an invalid response ("
-                                                    + e.getClass().getSimpleName()
-                                                    + ")"));
+                    .forEach(call ->
+                            call.fail(
+                                    "sent an invalid response ("
+                                            + e.getClass().getSimpleName()
+                                            + ")"));
         }
     }
 

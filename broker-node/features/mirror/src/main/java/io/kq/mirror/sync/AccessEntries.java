@@ -98,9 +98,8 @@ record AccessEntries(Target target, MirrorScope scope) {
         Map<Login, ScramCredential> credentials = new LinkedHashMap<>();
         for (var user : image.users().byName().entrySet()) {
             user.getValue()
-                    .forEach(
-                            (mechanism, one) ->
-                                    credentials.put(new Login(user.getKey(), mechanism), one));
+                    .forEach((mechanism, one) ->
+                            credentials.put(new Login(user.getKey(), mechanism), one));
         }
         return credentials;
     }

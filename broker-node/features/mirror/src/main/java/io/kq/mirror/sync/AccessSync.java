@@ -104,11 +104,10 @@ record AccessSync(Round round, Takeover takeover) {
                         new AccessEntries(round.target(), scope)
                                 .acls()
                                 .including(included)
-                                .withConflicts(
-                                        acl ->
-                                                withdrawn.contains(acl)
-                                                        ? Optional.empty()
-                                                        : scope.conflict(acl)),
+                                .withConflicts(acl ->
+                                        withdrawn.contains(acl)
+                                                ? Optional.empty()
+                                                : scope.conflict(acl)),
                         present(
                                 Stream.concat(source.stream().filter(types), narrowed.stream())
                                         .filter(acl -> !withdrawn.contains(acl))),
@@ -213,15 +212,14 @@ record AccessSync(Round round, Takeover takeover) {
                         .filter(DENIAL.and(acl -> incomplete.contains(acl.principal())))
                         .filter(scope::appliesToCopies)
                         .findFirst();
-        escaped.ifPresent(
-                acl ->
-                        round.report()
-                                .differs(
-                                        "The source has denials for "
-                                                + acl.principal()
-                                                + ", which lacks members here and also decides on"
-                                                + " this cluster's own topics. Add them with 'kq"
-                                                + " users groups'."));
+        escaped.ifPresent(acl ->
+                round.report()
+                        .differs(
+                                "The source has denials for "
+                                        + acl.principal()
+                                        + ", which lacks members here and also decides on"
+                                        + " this cluster's own topics. Add them with 'kq"
+                                        + " users groups'."));
         return synced && escaped.isEmpty();
     }
 

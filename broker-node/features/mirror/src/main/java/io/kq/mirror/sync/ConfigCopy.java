@@ -69,20 +69,15 @@ record ConfigCopy(Map<String, String> configs, List<String> unsupported) {
             }
         }
         ConfigCopy copy = new ConfigCopy(new TreeMap<>(), new ArrayList<>());
-        values.forEach(
-                (key, value) -> {
-                    TopicConfig config = TopicConfig.of(key).orElse(null);
-                    boolean own = source.own().contains(key);
-                    if (config == null && own) {
-                        copy.unsupported.add(key + "=" + value);
-                    } else if (config != null && isFollowed(config)) {
-                        copy.take(
-                                config,
-                                value,
-                                own,
-                                defaults.getOrDefault(config, config.defaultValue()));
-                    }
-                });
+        values.forEach((key, value) -> {
+            TopicConfig config = TopicConfig.of(key).orElse(null);
+            boolean own = source.own().contains(key);
+            if (config == null && own) {
+                copy.unsupported.add(key + "=" + value);
+            } else if (config != null && isFollowed(config)) {
+                copy.take(config, value, own, defaults.getOrDefault(config, config.defaultValue()));
+            }
+        });
         if ("".equals(values.get(TopicConfig.CLEANUP_POLICY.key()))) {
             // An empty policy keeps everything.
             copy.configs.putAll(KEEP_EVERYTHING.values());
@@ -123,12 +118,10 @@ record ConfigCopy(Map<String, String> configs, List<String> unsupported) {
     static Map<String, String> tiering(SourceAdmin.Configs source) {
         Map<String, String> configs = new TreeMap<>();
         if (Boolean.parseBoolean(source.values().get(TopicConfig.REMOTE_STORAGE_ENABLE.key()))) {
-            TIERING.forEach(
-                    config ->
-                            configs.put(
-                                    config.key(),
-                                    source.values()
-                                            .getOrDefault(config.key(), config.defaultValue())));
+            TIERING.forEach(config ->
+                    configs.put(
+                            config.key(),
+                            source.values().getOrDefault(config.key(), config.defaultValue())));
         }
         return configs;
     }

@@ -79,11 +79,10 @@ public final class CopiedEntries {
         for (String topic : topics.own()) {
             List<String> applying =
                     entries.stream()
-                            .filter(
-                                    entry ->
-                                            entry.conflict()
-                                                    .filter(with -> with.topics().contains(topic))
-                                                    .isPresent())
+                            .filter(entry ->
+                                    entry.conflict()
+                                            .filter(with -> with.topics().contains(topic))
+                                            .isPresent())
                             .map(Entry::name)
                             .toList();
             if (!applying.isEmpty()) {

@@ -43,17 +43,15 @@ record GroupConfigSync(Round round, Takeover takeover) {
                                 Names.groups(round.link().selection()),
                                 image.byGroup().keySet(),
                                 round.report()::differs);
-        described.forEach(
-                (group, configs) -> {
-                    image.of(group)
-                            .forEach((name, value) -> local.put(new ConfigKey(group, name), value));
-                    // The source never shows it.
-                    local.remove(new ConfigKey(group, DeadLetterAuthor.KEY));
-                    source.putAll(translate(group, configs));
-                    if (configs.own().contains(DEAD_LETTER_TOPIC) && round.local().enforcesAcls()) {
-                        warnOfAuthor(group, image.of(group));
-                    }
-                });
+        described.forEach((group, configs) -> {
+            image.of(group).forEach((name, value) -> local.put(new ConfigKey(group, name), value));
+            // The source never shows it.
+            local.remove(new ConfigKey(group, DeadLetterAuthor.KEY));
+            source.putAll(translate(group, configs));
+            if (configs.own().contains(DEAD_LETTER_TOPIC) && round.local().enforcesAcls()) {
+                warnOfAuthor(group, image.of(group));
+            }
+        });
         MirrorScope scope = MirrorScope.of(round, List.of());
         EntryType<ConfigKey, String> type =
                 new EntryType<>(

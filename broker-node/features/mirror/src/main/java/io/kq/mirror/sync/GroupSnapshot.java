@@ -52,11 +52,10 @@ public record GroupSnapshot(
      */
     public Optional<MirrorPartition> awaited(List<MirrorPartition> copies) {
         return copies.stream()
-                .filter(
-                        copy ->
-                                copy.state() == MirrorPartition.State.STOPPED
-                                        ? !waived.contains(copy.partition().topic())
-                                        : isBehind(copy))
+                .filter(copy ->
+                        copy.state() == MirrorPartition.State.STOPPED
+                                ? !waived.contains(copy.partition().topic())
+                                : isBehind(copy))
                 .findFirst();
     }
 

@@ -99,12 +99,11 @@ public record GroupSync(Round round) {
     private List<TopicImage> topics() {
         return round.target().topics().stream()
                 .filter(topic -> round.covers(topic.name()))
-                .filter(
-                        topic ->
-                                switch (topic.mirror().orElseThrow().state()) {
-                                    case MIRRORING, PROMOTING, PROMOTED -> true;
-                                    case FAILING_OVER, FAILED_OVER -> false;
-                                })
+                .filter(topic ->
+                        switch (topic.mirror().orElseThrow().state()) {
+                            case MIRRORING, PROMOTING, PROMOTED -> true;
+                            case FAILING_OVER, FAILED_OVER -> false;
+                        })
                 .toList();
     }
 

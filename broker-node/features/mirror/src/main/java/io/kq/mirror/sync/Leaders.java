@@ -42,38 +42,30 @@ public interface Leaders {
         for (TopicImage topic : topics) {
             topic.partitions().stream()
                     .filter(PartitionImage::hasLeader)
-                    .forEach(
-                            partition ->
-                                    byLeader.computeIfAbsent(
-                                                    partition.leader(), id -> new TreeSet<>())
-                                            .add(topic.name()));
+                    .forEach(partition ->
+                            byLeader.computeIfAbsent(partition.leader(), id -> new TreeSet<>())
+                                    .add(topic.name()));
         }
         Map<TopicPartition, MirrorPartition> reports = new ConcurrentHashMap<>();
         Consumer<MirrorPartition> collect = report -> reports.put(report.partition(), report);
         CompletableFuture<?>[] calls =
                 byLeader.entrySet().stream()
-                        .map(
-                                led ->
-                                        describe(
-                                                led.getKey(),
-                                                List.copyOf(led.getValue()),
-                                                metadataIndex))
+                        .map(led ->
+                                describe(led.getKey(), List.copyOf(led.getValue()), metadataIndex))
                         .map(call -> call.thenAccept(some -> some.forEach(collect)))
                         .map(call -> call.exceptionally(Bugs.orSkip("Failed to ask a leader")))
                         .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(calls)
-                .thenApply(
-                        all ->
-                                Target.partitionsOf(topics).stream()
-                                        .map(
-                                                partition ->
-                                                        reports.getOrDefault(
-                                                                partition,
-                                                                MirrorPartition.unavailable(
-                                                                        partition,
-                                                                        "No leader has reported."
-                                                                                + " See 'kq cluster"
-                                                                                + " health'.")))
-                                        .toList());
+                .thenApply(all ->
+                        Target.partitionsOf(topics).stream()
+                                .map(partition ->
+                                        reports.getOrDefault(
+                                                partition,
+                                                MirrorPartition.unavailable(
+                                                        partition,
+                                                        "No leader has reported."
+                                                                + " See 'kq cluster"
+                                                                + " health'.")))
+                                .toList());
     }
 }

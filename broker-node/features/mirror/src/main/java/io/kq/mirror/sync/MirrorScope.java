@@ -248,11 +248,10 @@ public final class MirrorScope {
                 .filter(grant -> AclPatterns.assignsName(grant) && AclPatterns.overlap(acl, grant))
                 .filter(grant -> !grant.principal().equals(acl.principal()))
                 .filter(grant -> !target.has(MirrorNotes.acl(grant)))
-                .flatMap(
-                        grant ->
-                                grant.principal().equals(Principal.ANYBODY)
-                                        ? ownGrantees.principals().stream()
-                                        : withMembers(Stream.of(grant)).stream())
+                .flatMap(grant ->
+                        grant.principal().equals(Principal.ANYBODY)
+                                ? ownGrantees.principals().stream()
+                                : withMembers(Stream.of(grant)).stream())
                 .flatMap(who -> conflict(who).stream())
                 .findFirst();
     }
@@ -360,13 +359,10 @@ public final class MirrorScope {
     Optional<Conflict> conflict(Principal who) {
         return Optional.of(ownTopicsOf(who))
                 .filter(used -> !used.isEmpty())
-                .map(
-                        used ->
-                                new Conflict(
-                                        used,
-                                        who
-                                                + ", who has rights on "
-                                                + Conflict.withTopics(used).what()));
+                .map(used ->
+                        new Conflict(
+                                used,
+                                who + ", who has rights on " + Conflict.withTopics(used).what()));
     }
 
     /** A client id or a default can apply to any user. */

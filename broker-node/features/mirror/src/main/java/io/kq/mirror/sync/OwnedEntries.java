@@ -58,19 +58,18 @@ final class OwnedEntries<K, V> {
 
     /** Notes the entries that follow the source from now on, although they are older. */
     void adopt(Predicate<K> takenOver) {
-        local.forEach(
-                (key, value) -> {
-                    boolean equal = value.equals(source.get(key));
-                    if (isOwned(key) || !(equal || (takenOver.test(key) && !isShared(key)))) {
-                        return;
-                    }
-                    if (type.included().test(key) && type.conflict().apply(key).isEmpty()) {
-                        adopted.add(key);
-                        if (!equal) {
-                            warnOfTakeover(key);
-                        }
-                    }
-                });
+        local.forEach((key, value) -> {
+            boolean equal = value.equals(source.get(key));
+            if (isOwned(key) || !(equal || (takenOver.test(key) && !isShared(key)))) {
+                return;
+            }
+            if (type.included().test(key) && type.conflict().apply(key).isEmpty()) {
+                adopted.add(key);
+                if (!equal) {
+                    warnOfTakeover(key);
+                }
+            }
+        });
         note(adopted, Origin.ADOPTED);
     }
 
@@ -86,20 +85,18 @@ final class OwnedEntries<K, V> {
     /** Creates and updates entries. Returns whether none was rejected. */
     boolean copy(Predicate<K> which) {
         List<K> wanted = new ArrayList<>();
-        source.forEach(
-                (key, value) -> {
-                    if (!which.test(key) || value.equals(local.get(key))) {
-                        return;
-                    }
-                    if (local.containsKey(key)
-                            ? isOwned(key) && !isShared(key)
-                            : type.included().test(key)) {
-                        wanted.add(key);
-                    } else if (type.included().test(key)) {
-                        round.report()
-                                .warn(type.name().apply(key) + " differs here from the source's.");
-                    }
-                });
+        source.forEach((key, value) -> {
+            if (!which.test(key) || value.equals(local.get(key))) {
+                return;
+            }
+            if (local.containsKey(key)
+                    ? isOwned(key) && !isShared(key)
+                    : type.included().test(key)) {
+                wanted.add(key);
+            } else if (type.included().test(key)) {
+                round.report().warn(type.name().apply(key) + " differs here from the source's.");
+            }
+        });
         List<K> due = withoutConflicts(wanted);
         forgetDeletedHere(which, Set.copyOf(due));
         note(due.stream().filter(key -> !local.containsKey(key)).toList(), Origin.CREATED);
@@ -200,11 +197,9 @@ final class OwnedEntries<K, V> {
     /** Whether it also follows another cluster, with whose mirror this one would take turns. */
     private boolean isShared(K key) {
         return round.target().image().mirrors().links().values().stream()
-                .filter(
-                        other ->
-                                !other.isFinished()
-                                        && !other.sourceClusterId()
-                                                .equals(round.link().sourceClusterId()))
+                .filter(other ->
+                        !other.isFinished()
+                                && !other.sourceClusterId().equals(round.link().sourceClusterId()))
                 .anyMatch(other -> isNotedBy(other, key));
     }
 

@@ -71,10 +71,9 @@ public record Target(
 
     public static List<TopicPartition> partitionsOf(List<TopicImage> topics) {
         return topics.stream()
-                .flatMap(
-                        topic ->
-                                IntStream.range(0, topic.partitions().size())
-                                        .mapToObj(index -> new TopicPartition(topic.name(), index)))
+                .flatMap(topic ->
+                        IntStream.range(0, topic.partitions().size())
+                                .mapToObj(index -> new TopicPartition(topic.name(), index)))
                 .toList();
     }
 

@@ -52,10 +52,9 @@ record TopicOwnership(
 
         Set<String> accepted = round.intent().accepted();
         boolean acceptsAll = accepted.contains(Deviation.SCOPE.label());
-        own.removeIf(
-                name ->
-                        accepted.contains(Deviation.SCOPE.label(name))
-                                || (acceptsAll && !moved.contains(name)));
+        own.removeIf(name ->
+                accepted.contains(Deviation.SCOPE.label(name))
+                        || (acceptsAll && !moved.contains(name)));
         return new TopicOwnership(
                 copies,
                 own,

@@ -34,15 +34,12 @@ public record TopicSync(Round round) {
         Names names = Names.topics(round.link().selection());
         Set<String> cutOver = round.target().noted(MirrorNote.Kind.CUTOVER);
         return round.cluster().topics().values().stream()
-                .filter(
-                        topic ->
-                                round.covers(topic.name())
-                                        && !topic.internal()
-                                        && !cutOver.contains(topic.name()))
-                .filter(
-                        topic ->
-                                names.test(topic.name())
-                                        || local(topic).filter(this::isCopy).isPresent())
+                .filter(topic ->
+                        round.covers(topic.name())
+                                && !topic.internal()
+                                && !cutOver.contains(topic.name()))
+                .filter(topic ->
+                        names.test(topic.name()) || local(topic).filter(this::isCopy).isPresent())
                 .toList();
     }
 
@@ -111,10 +108,8 @@ public record TopicSync(Round round) {
         Map<String, SourceAdmin.Configs> configs =
                 configs(
                         topics.stream()
-                                .filter(
-                                        topic ->
-                                                withConfigs.test(topic.name())
-                                                        || local(topic).isEmpty())
+                                .filter(topic ->
+                                        withConfigs.test(topic.name()) || local(topic).isEmpty())
                                 .map(SourceCluster.Topic::name)
                                 .toList());
         Set<String> current = new HashSet<>();
@@ -193,10 +188,8 @@ public record TopicSync(Round round) {
         }
         SourceCluster named = round.source().cluster(unlisted);
         return unlisted.stream()
-                .filter(
-                        name ->
-                                !named.topics().containsKey(name)
-                                        && !named.errors().containsKey(name))
+                .filter(name ->
+                        !named.topics().containsKey(name) && !named.errors().containsKey(name))
                 .toList();
     }
 
@@ -212,13 +205,12 @@ public record TopicSync(Round round) {
     public void reportLateAdditions() {
         if (round.link().state() == MirrorLink.State.PROMOTED) {
             selected()
-                    .forEach(
-                            topic ->
-                                    round.report()
-                                            .differs(
-                                                    subject(topic)
-                                                            + " was created on the source after the"
-                                                            + " promotion."));
+                    .forEach(topic ->
+                            round.report()
+                                    .differs(
+                                            subject(topic)
+                                                    + " was created on the source after the"
+                                                    + " promotion."));
         }
         for (TopicImage local : round.target().topics()) {
             MirroredTopic copy = local.mirror().orElseThrow();

@@ -42,12 +42,11 @@ record UserSync(Round round, Takeover takeover) {
         Stream.concat(source.keySet().stream(), plainUsers.stream())
                 .sorted()
                 .filter(user -> local.of(user).isEmpty() && scope.includes(new Principal(user)))
-                .map(
-                        user ->
-                                "User '"
-                                        + user
-                                        + "' cannot log in here. Use 'kq cluster import' or 'kq"
-                                        + " users create'.")
+                .map(user ->
+                        "User '"
+                                + user
+                                + "' cannot log in here. Use 'kq cluster import' or 'kq"
+                                + " users create'.")
                 .forEach(round.report()::warn);
 
         EntryType<Login, ScramCredential> credentials =
@@ -81,15 +80,12 @@ record UserSync(Round round, Takeover takeover) {
         UsersImage local = round.image().users();
         Map<Login, Boolean> there = new LinkedHashMap<>();
         Map<Login, Boolean> here = new LinkedHashMap<>();
-        source.forEach(
-                (user, mechanisms) -> {
-                    if (!superUsers.contains(user)) {
-                        mechanisms.forEach(one -> there.put(new Login(user, one), true));
-                        local.of(user)
-                                .keySet()
-                                .forEach(one -> here.put(new Login(user, one), true));
-                    }
-                });
+        source.forEach((user, mechanisms) -> {
+            if (!superUsers.contains(user)) {
+                mechanisms.forEach(one -> there.put(new Login(user, one), true));
+                local.of(user).keySet().forEach(one -> here.put(new Login(user, one), true));
+            }
+        });
         // Not the credential's note, which would let the mirror replace the password.
         EntryType<Login, Boolean> mechanisms =
                 new EntryType<>(
@@ -136,11 +132,10 @@ record UserSync(Round round, Takeover takeover) {
     private void copy(ClusterBackup.Rules rules) {
         Map<Login, ScramCredential> source = new LinkedHashMap<>();
         rules.credentials()
-                .forEach(
-                        one ->
-                                source.put(
-                                        new Login(one.user(), one.credential().mechanism()),
-                                        one.credential()));
+                .forEach(one ->
+                        source.put(
+                                new Login(one.user(), one.credential().mechanism()),
+                                one.credential()));
         Map<Login, ScramCredential> local = AccessEntries.credentialsIn(round.image());
         Set<String> sourceUsers =
                 source.keySet().stream().map(Login::user).collect(Collectors.toSet());
@@ -152,10 +147,9 @@ record UserSync(Round round, Takeover takeover) {
                                 .credentials(),
                         source,
                         local);
-        logins.adopt(
-                login ->
-                        !superUsers.contains(login.user())
-                                && takeover.covers(sourceUsers.contains(login.user())));
+        logins.adopt(login ->
+                !superUsers.contains(login.user())
+                        && takeover.covers(sourceUsers.contains(login.user())));
         // One user must not end up with this cluster's password and the source's.
         Set<String> ownUsers =
                 local.keySet().stream()

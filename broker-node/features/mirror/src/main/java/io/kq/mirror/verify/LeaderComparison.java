@@ -103,10 +103,9 @@ public final class LeaderComparison {
                         .image()
                         .topic(partition.topic())
                         .filter(found -> found.mirror().isPresent())
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.TOPIC_NOT_FOUND, "It was deleted."));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.TOPIC_NOT_FOUND, "It was deleted."));
         PartitionLeader leader =
                 localBroker
                         .partitions()
@@ -134,10 +133,8 @@ public final class LeaderComparison {
                 }
                 SourceCluster.Route route =
                         cluster.route(partition)
-                                .orElseThrow(
-                                        () ->
-                                                new SourceException(
-                                                        "It has no leader on the source."));
+                                .orElseThrow(() ->
+                                        new SourceException("It has no leader on the source."));
                 Chunk chunk = readSource(connection, new Position(partition, route, offset));
                 retryCount = 0;
                 return chunk;
@@ -214,10 +211,8 @@ public final class LeaderComparison {
                             READ_BYTES)) {
                 List<Fetched.Aborted> aborted =
                         slice.abortedTransactions().stream()
-                                .map(
-                                        one ->
-                                                new Fetched.Aborted(
-                                                        one.producerId(), one.firstOffset()))
+                                .map(one ->
+                                        new Fetched.Aborted(one.producerId(), one.firstOffset()))
                                 .toList();
                 return new Chunk(
                         new Fetched(

@@ -71,11 +71,10 @@ class AccessDiffTest {
                                             ranges),
                                     ResourceType.TOPIC);
                     for (AclOperation operation : ResourceType.TOPIC.operations()) {
-                        TOPICS.forEach(
-                                topic ->
-                                        all.add(
-                                                operation != AclOperation.ALL
-                                                        && grants.allows(operation, topic)));
+                        TOPICS.forEach(topic ->
+                                all.add(
+                                        operation != AclOperation.ALL
+                                                && grants.allows(operation, topic)));
                     }
                 }
             }

@@ -55,12 +55,11 @@ record AccessRules(Map<String, String> facts) {
                 facts.containsKey("member " + user)
                         ? List.of("User:" + user, "User:*", "Group:staff")
                         : List.of("User:" + user, "User:*");
-        return acls().anyMatch(
-                        words ->
-                                words[1].equals(permission)
-                                        && principals.contains(words[2])
-                                        && words[3].equals(operationOn(resource))
-                                        && matches(words[4], resource));
+        return acls().anyMatch(words ->
+                words[1].equals(permission)
+                        && principals.contains(words[2])
+                        && words[3].equals(operationOn(resource))
+                        && matches(words[4], resource));
     }
 
     private Stream<String[]> acls() {

@@ -61,12 +61,11 @@ final class ApplicationModel {
         for (String key : keys(seen)) {
             require(where, key, seen.getOrDefault(key, ABSENT), get(key));
         }
-        issuedSchemas.forEach(
-                (id, text) -> {
-                    if (!lostSchemas.contains(id)) {
-                        require(where, "schema " + id, schemas.apply(id), text);
-                    }
-                });
+        issuedSchemas.forEach((id, text) -> {
+            if (!lostSchemas.contains(id)) {
+                require(where, "schema " + id, schemas.apply(id), text);
+            }
+        });
     }
 
     void onRecordWritten(String record) {
@@ -107,12 +106,11 @@ final class ApplicationModel {
             }
             put(key, value);
         }
-        before.forEach(
-                (key, value) -> {
-                    if (key.startsWith(RETENTION)) {
-                        promisedMillis.put(key.substring(RETENTION.length()), Long.valueOf(value));
-                    }
-                });
+        before.forEach((key, value) -> {
+            if (key.startsWith(RETENTION)) {
+                promisedMillis.put(key.substring(RETENTION.length()), Long.valueOf(value));
+            }
+        });
         lateSchemas.clear();
         for (int id : issuedSchemas.keySet()) {
             if (schemas.apply(id).equals(ABSENT) && lostSchemas.add(id)) {
@@ -123,11 +121,10 @@ final class ApplicationModel {
 
     /** A failover may lose a config, but no record that the config has kept. */
     void checkRetention(ToLongFunction<String> deletesAfterMillis) {
-        promisedMillis.forEach(
-                (topic, millis) ->
-                        assertThat(deletesAfterMillis.applyAsLong(topic))
-                                .as("the age at which %s deletes records after a failover", topic)
-                                .isGreaterThanOrEqualTo(millis));
+        promisedMillis.forEach((topic, millis) ->
+                assertThat(deletesAfterMillis.applyAsLong(topic))
+                        .as("the age at which %s deletes records after a failover", topic)
+                        .isGreaterThanOrEqualTo(millis));
     }
 
     void onFormerSourceReturned() {
@@ -141,11 +138,9 @@ final class ApplicationModel {
             names.add("Group:staff");
         }
         return names.stream()
-                .noneMatch(
-                        name ->
-                                facts.containsKey("acl ALLOW " + name + " READ " + topic)
-                                        || facts.containsKey(
-                                                "acl DENY " + name + " READ " + topic));
+                .noneMatch(name ->
+                        facts.containsKey("acl ALLOW " + name + " READ " + topic)
+                                || facts.containsKey("acl DENY " + name + " READ " + topic));
     }
 
     private Set<String> keys(Map<String, String> seen) {

@@ -391,10 +391,9 @@ final class CutoverRun {
         List<TopicImage> wider =
                 TOPICS.stream()
                         .map(standby::topic)
-                        .filter(
-                                topic ->
-                                        topic.partitions().size()
-                                                > live.topic(topic.name()).partitions().size())
+                        .filter(topic ->
+                                topic.partitions().size()
+                                        > live.topic(topic.name()).partitions().size())
                         .toList();
         wider.forEach(standby::deleteTopic);
         mirror = new SimulatedMirror(live, standby);

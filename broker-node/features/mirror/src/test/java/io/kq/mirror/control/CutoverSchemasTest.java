@@ -171,21 +171,19 @@ class CutoverSchemasTest {
     void aPromotionCopiesAChangeThatIssuesNoId(String topic, String kind) {
         east.asSource.registryTopic = topic;
         SimulatedRegistry registry = east.registry();
-        promoteWithChangeBehindTheFence(
-                () -> {
-                    registry.add("other", "fourth");
-                    switch (kind) {
-                        case "config" ->
-                                registry.alter(
-                                        SubjectConfigChange.set(
-                                                SUBJECT, SubjectConfig.of(Compatibility.FULL)));
-                        case "deletion" -> registry.delete(new SubjectVersion(SUBJECT, 2), false);
-                        default ->
-                                registry.register(
-                                        NewSchema.of(
-                                                SUBJECT, SimulatedRegistry.definition("third")));
-                    }
-                });
+        promoteWithChangeBehindTheFence(() -> {
+            registry.add("other", "fourth");
+            switch (kind) {
+                case "config" ->
+                        registry.alter(
+                                SubjectConfigChange.set(
+                                        SUBJECT, SubjectConfig.of(Compatibility.FULL)));
+                case "deletion" -> registry.delete(new SubjectVersion(SUBJECT, 2), false);
+                default ->
+                        registry.register(
+                                NewSchema.of(SUBJECT, SimulatedRegistry.definition("third")));
+            }
+        });
 
         assertThat(versions(west)).isEqualTo(versions(east));
         assertThat(west.registry().state().config(SUBJECT).own())

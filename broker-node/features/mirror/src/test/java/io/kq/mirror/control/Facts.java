@@ -124,19 +124,16 @@ record Facts(SimulatedCluster cluster) {
                 .forEach(one -> facts.put("member " + one.user(), "yes"));
         image.users()
                 .byName()
-                .forEach(
-                        (user, all) ->
-                                facts.put(
-                                        "password " + user,
-                                        new String(
-                                                requireNonNull(all.get(MECHANISM)).salt(), UTF_8)));
+                .forEach((user, all) ->
+                        facts.put(
+                                "password " + user,
+                                new String(requireNonNull(all.get(MECHANISM)).salt(), UTF_8)));
         image.quotas()
                 .quotas()
-                .forEach(
-                        quota ->
-                                facts.put(
-                                        "quota " + quota.entity().user().orElseThrow(),
-                                        Long.toString((long) quota.value())));
+                .forEach(quota ->
+                        facts.put(
+                                "quota " + quota.entity().user().orElseThrow(),
+                                Long.toString((long) quota.value())));
         for (TopicImage topic : image.topics().values()) {
             facts.put("partitions " + topic.name(), Integer.toString(topic.partitions().size()));
             facts.put("min.insync.replicas " + topic.name(), Integer.toString(topic.minIsr()));
@@ -145,18 +142,12 @@ record Facts(SimulatedCluster cluster) {
             cluster.registry()
                     .state()
                     .latest(topic.name())
-                    .ifPresent(
-                            version ->
-                                    facts.put(
-                                            "latest " + topic.name(),
-                                            Integer.toString(version.id())));
+                    .ifPresent(version ->
+                            facts.put("latest " + topic.name(), Integer.toString(version.id())));
         }
         cluster.partitions()
-                .forEach(
-                        partition ->
-                                facts.put(
-                                        "records " + partition,
-                                        String.join("", cluster.log(partition))));
+                .forEach(partition ->
+                        facts.put("records " + partition, String.join("", cluster.log(partition))));
         return facts;
     }
 

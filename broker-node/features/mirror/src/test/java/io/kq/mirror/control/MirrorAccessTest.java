@@ -332,12 +332,9 @@ class MirrorAccessTest {
                                         "The ACL ALLOW User:audit READ on LITERAL TOPIC '*' from *",
                                         "The ACL ALLOW User:bob READ on LITERAL TOPIC 'orders' from"
                                                 + " *")
-                                .map(
-                                        key ->
-                                                MirrorNote.flag(
-                                                        SimulatedMirror.NAME,
-                                                        MirrorNote.Kind.ACL,
-                                                        key))
+                                .map(key ->
+                                        MirrorNote.flag(
+                                                SimulatedMirror.NAME, MirrorNote.Kind.ACL, key))
                                 .toList()));
 
         assertThat(health()).hasSize(1);
@@ -564,11 +561,10 @@ class MirrorAccessTest {
         SimulatedMirror toOld = new SimulatedMirror(east, old);
         add(source, AUDIT);
 
-        assertThatThrownBy(
-                        () ->
-                                toOld.run(
-                                        new MirrorCommand.Create(
-                                                ORDERS, false, false, false, List.of("scope"))))
+        assertThatThrownBy(() ->
+                        toOld.run(
+                                new MirrorCommand.Create(
+                                        ORDERS, false, false, false, List.of("scope"))))
                 .hasMessageContaining("metadata.version 10");
         toOld.run(new MirrorCommand.Create(ORDERS, false, false, false, List.of("access")));
 

@@ -90,11 +90,10 @@ class MirrorRulesTest {
         mirror.denied.add(OUTPUT);
         east.groups().commit("g", INPUT, 2, "", false);
         syncFully();
-        assertThatThrownBy(
-                        () ->
-                                mirror.run(
-                                        new MirrorCommand.Promote(
-                                                List.of("input"), false, Duration.ofSeconds(5))))
+        assertThatThrownBy(() ->
+                        mirror.run(
+                                new MirrorCommand.Promote(
+                                        List.of("input"), false, Duration.ofSeconds(5))))
                 .hasMessageContaining("--accept stopped:output");
         MirrorTask verdict = mirror.run(new MirrorCommand.Verify(List.of("input")));
         assertThat(verdict.differences()).isEmpty();

@@ -348,12 +348,8 @@ final class SharedClusterRun {
 
     private List<String> copies() {
         return MOVING.stream()
-                .filter(
-                        topic ->
-                                target.image()
-                                        .topic(topic)
-                                        .filter(TopicImage::isReadOnly)
-                                        .isPresent())
+                .filter(topic ->
+                        target.image().topic(topic).filter(TopicImage::isReadOnly).isPresent())
                 .toList();
     }
 

@@ -188,13 +188,12 @@ final class SimulatedCluster implements LocalCluster {
     @Override
     public void alterConfigs(ConfigResource resource, List<ConfigEdit> edits) {
         Map<String, Optional<String>> values = new HashMap<>();
-        edits.forEach(
-                edit ->
-                        values.put(
-                                edit.name(),
-                                edit.kind() == ConfigEdit.Kind.SET
-                                        ? Optional.of(edit.value())
-                                        : Optional.empty()));
+        edits.forEach(edit ->
+                values.put(
+                        edit.name(),
+                        edit.kind() == ConfigEdit.Kind.SET
+                                ? Optional.of(edit.value())
+                                : Optional.empty()));
         submit(new MetadataOperation.AlterTopicConfigs(resource.name(), values, false));
     }
 

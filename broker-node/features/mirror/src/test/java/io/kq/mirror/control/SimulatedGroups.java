@@ -40,12 +40,8 @@ final class SimulatedGroups implements LocalGroups {
         Map<String, TopicIndex.Topic> now = new HashMap<>();
         cluster.image()
                 .topics()
-                .forEach(
-                        (name, topic) ->
-                                now.put(
-                                        name,
-                                        new TopicIndex.Topic(
-                                                topic.id(), topic.partitions().size())));
+                .forEach((name, topic) ->
+                        now.put(name, new TopicIndex.Topic(topic.id(), topic.partitions().size())));
         if (!now.equals(topics.byName())) {
             topics = TopicIndex.of(now);
             ids().forEach(id -> run(decisions.setOffsets(id, Map.of(), false)));
@@ -101,21 +97,20 @@ final class SimulatedGroups implements LocalGroups {
         List<PartitionOffset> offsets = new ArrayList<>();
         shard.groupOrEmpty(group)
                 .offsets()
-                .forEach(
-                        (id, at) -> {
-                            TopicImage topic = cluster.image().topic(id.topicId()).orElse(null);
-                            if (topic != null) {
-                                offsets.add(
-                                        new PartitionOffset(
-                                                new NamedPartition(topic.name(), id.partition()),
-                                                Optional.of(topic.id()),
-                                                at.offset(),
-                                                at.leaderEpoch(),
-                                                at.metadata(),
-                                                at.atMillis(),
-                                                at.author()));
-                            }
-                        });
+                .forEach((id, at) -> {
+                    TopicImage topic = cluster.image().topic(id.topicId()).orElse(null);
+                    if (topic != null) {
+                        offsets.add(
+                                new PartitionOffset(
+                                        new NamedPartition(topic.name(), id.partition()),
+                                        Optional.of(topic.id()),
+                                        at.offset(),
+                                        at.leaderEpoch(),
+                                        at.metadata(),
+                                        at.atMillis(),
+                                        at.author()));
+                    }
+                });
         return offsets;
     }
 

@@ -151,22 +151,20 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
             ends.put(new TopicPartition(registryTopic, 0), registryEnd());
         }
         ends.keySet()
-                .removeIf(
-                        one ->
-                                !isReachable()
-                                        || !partitions.contains(one)
-                                        || hiddenTopics.contains(one.topic())
-                                        || offline.contains(one));
+                .removeIf(one ->
+                        !isReachable()
+                                || !partitions.contains(one)
+                                || hiddenTopics.contains(one.topic())
+                                || offline.contains(one));
         return ends;
     }
 
     /** Confluent's registry stores a schema in the record of its version. */
     private long registryEnd() {
         return cluster.registry().log.stream()
-                .filter(
-                        one ->
-                                registryTopic.equals(RegistryRecord.TOPIC)
-                                        || !(one instanceof RegistryRecord.IdRecord))
+                .filter(one ->
+                        registryTopic.equals(RegistryRecord.TOPIC)
+                                || !(one instanceof RegistryRecord.IdRecord))
                 .count();
     }
 
@@ -196,14 +194,11 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
         List<ClusterBackup.UserCredential> credentials = new ArrayList<>();
         image.users()
                 .byName()
-                .forEach(
-                        (user, all) ->
-                                all.values()
-                                        .forEach(
-                                                one ->
-                                                        credentials.add(
-                                                                new ClusterBackup.UserCredential(
-                                                                        user, one))));
+                .forEach((user, all) ->
+                        all.values()
+                                .forEach(one ->
+                                        credentials.add(
+                                                new ClusterBackup.UserCredential(user, one))));
         return Optional.of(
                 new ClusterBackup.Rules(
                         new TreeMap<>(),
@@ -219,13 +214,12 @@ final class SimulatedRemote implements RemoteCluster, SourceAdmin {
 
     @Override
     public RegistryTransport registry() {
-        return registryProxy.apply(
-                path -> {
-                    if (requestsLeft-- <= 0) {
-                        throw new IOException("no route");
-                    }
-                    return cluster.registry().get(path);
-                });
+        return registryProxy.apply(path -> {
+            if (requestsLeft-- <= 0) {
+                throw new IOException("no route");
+            }
+            return cluster.registry().get(path);
+        });
     }
 
     @Override

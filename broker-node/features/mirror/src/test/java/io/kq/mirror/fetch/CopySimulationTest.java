@@ -63,10 +63,8 @@ class CopySimulationTest {
         @Override
         public Optional<BatchBytes> lastBatch() {
             return batches.stream()
-                    .filter(
-                            batch ->
-                                    batch.header().recordCount() > 0
-                                            && batch.header().nextOffset() > start)
+                    .filter(batch ->
+                            batch.header().recordCount() > 0 && batch.header().nextOffset() > start)
                     .reduce((earlier, later) -> later);
         }
 
@@ -134,14 +132,13 @@ class CopySimulationTest {
     private static void forEachSeed(Consumer<RandomSource> run) {
         Long only = Long.getLong("kq.seed");
         (only == null ? LongStream.range(0, Seeds.count(300)) : LongStream.of(only))
-                .forEach(
-                        seed -> {
-                            try {
-                                run.accept(RandomSource.seeded(seed));
-                            } catch (AssertionError | RuntimeException e) {
-                                throw new AssertionError("-Dkq.seed=" + seed, e);
-                            }
-                        });
+                .forEach(seed -> {
+                    try {
+                        run.accept(RandomSource.seeded(seed));
+                    } catch (AssertionError | RuntimeException e) {
+                        throw new AssertionError("-Dkq.seed=" + seed, e);
+                    }
+                });
     }
 
     private static void write(Copy copy, RandomSource random) {
@@ -177,41 +174,35 @@ class CopySimulationTest {
 
     @Test
     void everyBatchArrivesDespiteRetentionCompactionAndElections() {
-        forEachSeed(
-                random -> {
-                    Copy copy = run(random);
-                    assertThat(copy.cursor.stopReason()).isEmpty();
-                    assertThat(copy.endOffset()).isEqualTo(copy.source.end());
-                    assertThat(copy.start).isEqualTo(copy.source.start());
-                    assertThat(copy.cursor.lagMillis(copy.nowMillis)).isZero();
-                    assertThat(copy.source.batches())
-                            .allMatch(
-                                    batch ->
-                                            copy.batches.stream()
-                                                    .anyMatch(
-                                                            own ->
-                                                                    BatchCopies.areIdentical(
-                                                                            batch, own)));
-                });
+        forEachSeed(random -> {
+            Copy copy = run(random);
+            assertThat(copy.cursor.stopReason()).isEmpty();
+            assertThat(copy.endOffset()).isEqualTo(copy.source.end());
+            assertThat(copy.start).isEqualTo(copy.source.start());
+            assertThat(copy.cursor.lagMillis(copy.nowMillis)).isZero();
+            assertThat(copy.source.batches())
+                    .allMatch(batch ->
+                            copy.batches.stream()
+                                    .anyMatch(own -> BatchCopies.areIdentical(batch, own)));
+        });
     }
 
     @Test
     void aSourceThatLostRecordsStopsTheCopyHoweverFarItHasGrown() {
-        forEachSeed(
-                random -> {
-                    Copy copy = run(random);
-                    int lost = 1 + random.nextInt(3);
-                    IntStream.range(0, lost).forEach(i -> write(copy, random));
-                    copy.settle();
-                    List<BatchBytes> before = List.copyOf(copy.batches);
-                    IntStream.range(0, lost).forEach(i -> copy.source.loseLastBatch());
-                    IntStream.range(0, random.nextInt(6)).forEach(i -> write(copy, random));
-                    copy.cursor.recheck();
-                    copy.fetch(random.nextInt(2));
-                    copy.settle();
-                    assertThat(copy.cursor.stopReason()).contains("lost records");
-                    assertThat(copy.batches).isEqualTo(before);
-                });
+        forEachSeed(random -> {
+            Copy copy = run(random);
+            int lost = 1 + random.nextInt(3);
+            IntStream.range(0, lost).forEach(i -> write(copy, random));
+            copy.settle();
+            List<BatchBytes> before = List.copyOf(copy.batches);
+            IntStream.range(0, lost).forEach(i -> copy.source.loseLastBatch());
+            IntStream.range(0, random.nextInt(6)).forEach(i -> write(copy, random));
+            copy.cursor.recheck();
+            copy.fetch(random.nextInt(2));
+            copy.settle();
+            assertThat(copy.cursor.stopReason()).contains("lost records");
+            assertThat(copy.batches).isEqualTo(before);
+        });
     }
 
     @Test
@@ -256,33 +247,29 @@ class CopySimulationTest {
 
     @Test
     void aStopNamesTheStartOfTheTailAlsoIfSomeOfItsRecordsAreEqual() {
-        forEachSeed(
-                random -> {
-                    Copy copy = new Copy();
-                    SimulatedSource former = new SimulatedSource();
-                    String[] equal =
-                            Collections.nCopies(1 + random.nextInt(80), "a=1")
-                                    .toArray(String[]::new);
-                    for (int i = random.nextInt(40); i > 0; i--) {
-                        former.write(equal);
-                        copy.source.write(equal);
-                    }
-                    long cutover = former.end();
-                    IntStream.range(0, random.nextInt(40))
-                            .forEach(i -> former.write("old=1").write(equal));
-                    IntStream.range(0, random.nextInt(40))
-                            .forEach(i -> copy.source.write("new=1").write(equal));
-                    copy.batches.addAll(former.write("old=1").batches());
-                    for (int i = 0; i < 200; i++) {
-                        copy.fetch(random.nextInt(9));
-                        if (random.nextInt(10) == 0) {
-                            copy.cursor.recheck();
-                        }
-                    }
-                    assertThat(copy.cursor.stopReason())
-                            .contains("from offset " + cutover + " may");
-                    assertThat(copy.batches).isEqualTo(former.batches());
-                });
+        forEachSeed(random -> {
+            Copy copy = new Copy();
+            SimulatedSource former = new SimulatedSource();
+            String[] equal =
+                    Collections.nCopies(1 + random.nextInt(80), "a=1").toArray(String[]::new);
+            for (int i = random.nextInt(40); i > 0; i--) {
+                former.write(equal);
+                copy.source.write(equal);
+            }
+            long cutover = former.end();
+            IntStream.range(0, random.nextInt(40)).forEach(i -> former.write("old=1").write(equal));
+            IntStream.range(0, random.nextInt(40))
+                    .forEach(i -> copy.source.write("new=1").write(equal));
+            copy.batches.addAll(former.write("old=1").batches());
+            for (int i = 0; i < 200; i++) {
+                copy.fetch(random.nextInt(9));
+                if (random.nextInt(10) == 0) {
+                    copy.cursor.recheck();
+                }
+            }
+            assertThat(copy.cursor.stopReason()).contains("from offset " + cutover + " may");
+            assertThat(copy.batches).isEqualTo(former.batches());
+        });
     }
 
     @Test

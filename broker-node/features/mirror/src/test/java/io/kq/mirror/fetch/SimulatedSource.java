@@ -26,12 +26,11 @@ public final class SimulatedSource {
         SimpleRecord[] records =
                 Stream.of(entries)
                         .map(entry -> entry.split("=", -1))
-                        .map(
-                                parts ->
-                                        new SimpleRecord(
-                                                1,
-                                                parts[0].getBytes(UTF_8),
-                                                parts.length > 1 ? parts[1].getBytes(UTF_8) : null))
+                        .map(parts ->
+                                new SimpleRecord(
+                                        1,
+                                        parts[0].getBytes(UTF_8),
+                                        parts.length > 1 ? parts[1].getBytes(UTF_8) : null))
                         .toArray(SimpleRecord[]::new);
         batches.add(
                 BatchBytes.of(
@@ -50,10 +49,8 @@ public final class SimulatedSource {
 
     /** As compaction does, which leaves no placeholder in Kafka. */
     public SimulatedSource removeBatchAt(long baseOffset) {
-        batches.removeIf(
-                batch ->
-                        batch.header().baseOffset() == baseOffset
-                                && batch.header().nextOffset() < end);
+        batches.removeIf(batch ->
+                batch.header().baseOffset() == baseOffset && batch.header().nextOffset() < end);
         return this;
     }
 

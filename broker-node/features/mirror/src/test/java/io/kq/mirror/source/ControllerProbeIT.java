@@ -64,11 +64,10 @@ class ControllerProbeIT {
     private static ControllerContact probe(String kind, Optional<ApiMessage> response)
             throws IOException {
         try (FakeBroker fake =
-                new FakeBroker(
-                        (header, request) ->
-                                header.apiKey() == ApiKeys.API_VERSIONS
-                                        ? Optional.of(versions(kind))
-                                        : response)) {
+                new FakeBroker((header, request) ->
+                        header.apiKey() == ApiKeys.API_VERSIONS
+                                ? Optional.of(versions(kind))
+                                : response)) {
             SourceCluster.Broker broker =
                     new SourceCluster.Broker(BROKER_ID, "127.0.0.1", fake.port());
             SourceCluster.Route route = new SourceCluster.Route(broker, 0, "");

@@ -44,11 +44,8 @@ class StaleBrokerIT {
     StaleBrokerIT() throws IOException {
         for (int id : List.of(0, 1, 2)) {
             brokers.add(
-                    new FakeBroker(
-                            (header, request) ->
-                                    id == hanging
-                                            ? Optional.empty()
-                                            : Optional.of(respond(id, request))));
+                    new FakeBroker((header, request) ->
+                            id == hanging ? Optional.empty() : Optional.of(respond(id, request))));
         }
         Map<String, String> properties =
                 Map.of(

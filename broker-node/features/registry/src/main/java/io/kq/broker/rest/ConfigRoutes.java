@@ -99,13 +99,12 @@ final class ConfigRoutes {
         RegistryMode mode =
                 (inherits(request) ? config.effective() : config.own())
                         .mode()
-                        .orElseThrow(
-                                () ->
-                                        RegistryError.MODE_NOT_CONFIGURED.because(
-                                                "Subject '"
-                                                        + request.subject(1)
-                                                        + "' does not have subject-level mode"
-                                                        + " configured"));
+                        .orElseThrow(() ->
+                                RegistryError.MODE_NOT_CONFIGURED.because(
+                                        "Subject '"
+                                                + request.subject(1)
+                                                + "' does not have subject-level mode"
+                                                + " configured"));
         return show(mode);
     }
 
@@ -129,12 +128,11 @@ final class ConfigRoutes {
                 new SubjectConfig(
                         RestJson.text(body, "compatibility")
                                 .or(() -> RestJson.text(body, "compatibilityLevel"))
-                                .map(
-                                        name ->
-                                                RestJson.constant(
-                                                        Compatibility.class,
-                                                        name,
-                                                        RegistryError.INVALID_COMPATIBILITY_LEVEL)),
+                                .map(name ->
+                                        RestJson.constant(
+                                                Compatibility.class,
+                                                name,
+                                                RegistryError.INVALID_COMPATIBILITY_LEVEL)),
                         RestJson.flag(body, "normalize"),
                         Optional.empty());
         if (!set.hasRules()) {
@@ -170,16 +168,15 @@ final class ConfigRoutes {
         return registry.alter(
                         request.context(),
                         new SubjectConfigChange(subject, SubjectConfig.NONE, rules, !rules, false))
-                .thenApply(
-                        before -> {
-                            if (!subject.isEmpty()
-                                    && !(rules
-                                            ? before.own().hasRules()
-                                            : before.own().mode().isPresent())) {
-                                throw RegistryError.SUBJECT_NOT_FOUND.because(
-                                        "Subject '" + subject + "' not found.");
-                            }
-                            return before;
-                        });
+                .thenApply(before -> {
+                    if (!subject.isEmpty()
+                            && !(rules
+                                    ? before.own().hasRules()
+                                    : before.own().mode().isPresent())) {
+                        throw RegistryError.SUBJECT_NOT_FOUND.because(
+                                "Subject '" + subject + "' not found.");
+                    }
+                    return before;
+                });
     }
 }

@@ -184,10 +184,9 @@ record JsonBody(JsonObject members, Map<String, String> objects) {
                 if (in.nextName().equals("properties") && in.peek() == JsonToken.BEGIN_OBJECT) {
                     JsonObject found = readObject(in, Set.copyOf(keys)).members();
                     return IntStream.range(0, keys.size())
-                            .allMatch(
-                                    i ->
-                                            new JsonPrimitive(values.get(i))
-                                                    .equals(found.get(keys.get(i))));
+                            .allMatch(i ->
+                                    new JsonPrimitive(values.get(i))
+                                            .equals(found.get(keys.get(i))));
                 }
                 in.skipValue();
             }

@@ -41,12 +41,10 @@ interface ResponseText {
         Iterator<ResponseText> rest = elements.iterator();
         Iterator<String> separators = Stream.iterate("", first -> ",").iterator();
         ResponseText joined =
-                flatten(
-                        () ->
-                                rest.hasNext()
-                                        ? Optional.of(
-                                                concat(List.of(of(separators.next()), rest.next())))
-                                        : Optional.empty());
+                flatten(() ->
+                        rest.hasNext()
+                                ? Optional.of(concat(List.of(of(separators.next()), rest.next())))
+                                : Optional.empty());
         return concat(List.of(of("["), joined, of("]")));
     }
 

@@ -114,12 +114,11 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
         }
         var _ =
                 body.thenAcceptAsync(text -> RestResponse.send(call, type, text, threads), threads)
-                        .whenComplete(
-                                (sent, failure) -> {
-                                    if (failure != null) {
-                                        fail(call, type, failure);
-                                    }
-                                });
+                        .whenComplete((sent, failure) -> {
+                            if (failure != null) {
+                                fail(call, type, failure);
+                            }
+                        });
     }
 
     private CompletableFuture<ResponseText> dispatch(HttpCall call, Map<String, String> headers) {
@@ -131,12 +130,10 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
                 there.stream()
                         .filter(one -> one.method().equals(method))
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        there.isEmpty()
-                                                ? HttpError.notFound()
-                                                : new HttpError(
-                                                        405, "HTTP 405 Method Not Allowed"));
+                        .orElseThrow(() ->
+                                there.isEmpty()
+                                        ? HttpError.notFound()
+                                        : new HttpError(405, "HTTP 405 Method Not Allowed"));
         RequestContext context = gate.admit(call, headers, route);
         if (method.equals("POST") || method.equals("PUT")) {
             MediaTypes.requireJson(headers.get("content-type"));
@@ -193,27 +190,24 @@ public final class RestApi implements Consumer<HttpCall>, AutoCloseable {
         }
         return RegistryError.of(rejection)
                 .map(RegistryError::number)
-                .orElseGet(
-                        () ->
-                                switch (rejection.code().status()) {
-                                    case UNAUTHENTICATED -> 40101;
-                                    case PERMISSION_DENIED -> 40301;
-                                    case RESOURCE_EXHAUSTED ->
-                                            rejection.code() == ErrorCode.DISK_FULL ? 50001 : 42901;
-                                    case DEADLINE_EXCEEDED -> 50002;
-                                    case UNAVAILABLE ->
-                                            rejection.code() == ErrorCode.STORAGE_FAULT
-                                                    ? 50001
-                                                    : 50003;
-                                    case INTERNAL -> 500;
-                                    case INVALID_ARGUMENT,
-                                            NOT_FOUND,
-                                            ALREADY_EXISTS,
-                                            FAILED_PRECONDITION,
-                                            OUT_OF_RANGE,
-                                            UNIMPLEMENTED ->
-                                            RegistryError.OPERATION_NOT_PERMITTED.number();
-                                });
+                .orElseGet(() ->
+                        switch (rejection.code().status()) {
+                            case UNAUTHENTICATED -> 40101;
+                            case PERMISSION_DENIED -> 40301;
+                            case RESOURCE_EXHAUSTED ->
+                                    rejection.code() == ErrorCode.DISK_FULL ? 50001 : 42901;
+                            case DEADLINE_EXCEEDED -> 50002;
+                            case UNAVAILABLE ->
+                                    rejection.code() == ErrorCode.STORAGE_FAULT ? 50001 : 50003;
+                            case INTERNAL -> 500;
+                            case INVALID_ARGUMENT,
+                                    NOT_FOUND,
+                                    ALREADY_EXISTS,
+                                    FAILED_PRECONDITION,
+                                    OUT_OF_RANGE,
+                                    UNIMPLEMENTED ->
+                                    RegistryError.OPERATION_NOT_PERMITTED.number();
+                        });
     }
 
     @Override

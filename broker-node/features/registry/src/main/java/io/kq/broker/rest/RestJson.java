@@ -83,14 +83,13 @@ final class RestJson {
         return all.stream()
                 .filter(one -> one.name().equalsIgnoreCase(name))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                error.because(
-                                        "Invalid value '"
-                                                + Reasons.shorten(name, 100)
-                                                + "'. Valid values are "
-                                                + all
-                                                + "."));
+                .orElseThrow(() ->
+                        error.because(
+                                "Invalid value '"
+                                        + Reasons.shorten(name, 100)
+                                        + "'. Valid values are "
+                                        + all
+                                        + "."));
     }
 
     static Optional<String> text(JsonObject object, String name) {
@@ -203,13 +202,12 @@ final class RestJson {
             optional.put(JsonBody.RULE_SET, ResponseText.of(definition.ruleSet()));
         }
         List<ResponseText> parts = new ArrayList<>();
-        optional.forEach(
-                (name, value) ->
-                        parts.addAll(
-                                List.of(
-                                        ResponseText.of("\"" + name + "\":"),
-                                        value,
-                                        ResponseText.of(","))));
+        optional.forEach((name, value) ->
+                parts.addAll(
+                        List.of(
+                                ResponseText.of("\"" + name + "\":"),
+                                value,
+                                ResponseText.of(","))));
         parts.addAll(List.of(ResponseText.of("\"schema\":"), quoted(text)));
         return concat(parts);
     }

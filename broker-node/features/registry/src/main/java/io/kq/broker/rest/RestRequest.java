@@ -113,13 +113,9 @@ final class RestRequest {
         return text(name).isEmpty()
                 ? otherwise
                 : number(text(name))
-                        .orElseThrow(
-                                () ->
-                                        new HttpError(
-                                                400,
-                                                "The parameter "
-                                                        + name
-                                                        + " must be a whole number."));
+                        .orElseThrow(() ->
+                                new HttpError(
+                                        400, "The parameter " + name + " must be a whole number."));
     }
 
     private static OptionalInt number(String text) {

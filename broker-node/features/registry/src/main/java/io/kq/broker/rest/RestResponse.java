@@ -78,17 +78,16 @@ public final class RestResponse {
                                     }
                                 },
                                 threads)
-                        .whenComplete(
-                                (done, failure) -> {
-                                    if (failure != null) {
-                                        LOG.warn(
-                                                "Failed to complete a schema registry response"
-                                                        + " path={}: {}",
-                                                call.path(),
-                                                failure.toString());
-                                        call.abort();
-                                    }
-                                });
+                        .whenComplete((done, failure) -> {
+                            if (failure != null) {
+                                LOG.warn(
+                                        "Failed to complete a schema registry response"
+                                                + " path={}: {}",
+                                        call.path(),
+                                        failure.toString());
+                                call.abort();
+                            }
+                        });
     }
 
     private static String piece(ResponseText text) {

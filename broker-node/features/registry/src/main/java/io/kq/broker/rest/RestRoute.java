@@ -35,9 +35,7 @@ record RestRoute(
                 Arrays.stream(pattern.split("/", -1)).filter(part -> !part.isEmpty()).toList();
         return parts.size() == path.size()
                 && IntStream.range(0, parts.size())
-                        .allMatch(
-                                i ->
-                                        parts.get(i).startsWith("{")
-                                                || parts.get(i).equals(path.get(i)));
+                        .allMatch(i ->
+                                parts.get(i).startsWith("{") || parts.get(i).equals(path.get(i)));
     }
 }

@@ -83,10 +83,8 @@ final class SchemaRoutes {
                         version,
                         request ->
                                 delete(request, request.version(1))
-                                        .thenApply(
-                                                versions ->
-                                                        ResponseText.of(
-                                                                versions.get(0).toString()))),
+                                        .thenApply(versions ->
+                                                ResponseText.of(versions.get(0).toString()))),
                 query(
                         version + "/schema",
                         (request, view) ->
@@ -243,10 +241,8 @@ final class SchemaRoutes {
         boolean deleted = request.flag("deleted");
         return view.versions(request.subject(1), 0, deleted)
                 .map(version -> view.version(version.name(), deleted))
-                .filter(
-                        version ->
-                                JsonBody.hasProperties(
-                                        version.definition().metadata(), keys, values))
+                .filter(version ->
+                        JsonBody.hasProperties(version.definition().metadata(), keys, values))
                 .reduce((older, newer) -> newer)
                 .map(version -> show(request, view, version))
                 .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));

@@ -100,10 +100,9 @@ class RegistrySimulationTest {
                 Snapshot snapshot = node.replica.sync(partition.leader()::read).snapshot();
                 assertThat(contents(snapshot.state()))
                         .isEqualTo(contents(RegistryState.EMPTY.apply(partition.history)));
-                acknowledged.forEach(
-                        (id, schema) ->
-                                assertThat(snapshot.state().id(id).orElseThrow().fingerprint())
-                                        .isEqualTo(schema.fingerprint()));
+                acknowledged.forEach((id, schema) ->
+                        assertThat(snapshot.state().id(id).orElseThrow().fingerprint())
+                                .isEqualTo(schema.fingerprint()));
             }
             checkHistory();
         }
@@ -166,9 +165,8 @@ class RegistrySimulationTest {
             for (SchemaVersion version : contents(state)) {
                 version.definition()
                         .references()
-                        .forEach(
-                                reference ->
-                                        assertThat(state.version(reference.target())).isPresent());
+                        .forEach(reference ->
+                                assertThat(state.version(reference.target())).isPresent());
                 if (!version.deleted()) {
                     ParsedSchema latest =
                             snapshot.parsed(state.latest(version.subject()).orElseThrow().id());

@@ -136,12 +136,11 @@ final class S3Connection implements AutoCloseable {
                         .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                         .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                         .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
-                        .overrideConfiguration(
-                                client ->
-                                        client.retryStrategy(
-                                                AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                                        .maxAttempts(ATTEMPTS)
-                                                        .build()));
+                        .overrideConfiguration(client ->
+                                client.retryStrategy(
+                                        AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                                .maxAttempts(ATTEMPTS)
+                                                .build()));
         access.endpoint().ifPresent(builder::endpointOverride);
         return new Opened(builder.build(), credentials);
     }
@@ -168,12 +167,11 @@ final class S3Connection implements AutoCloseable {
         if (access.credentialsFile().isPresent()) {
             Path file = access.credentialsFile().get();
             return ProfileCredentialsProvider.builder()
-                    .profileFile(
-                            () ->
-                                    ProfileFile.builder()
-                                            .type(ProfileFile.Type.CREDENTIALS)
-                                            .content(file)
-                                            .build())
+                    .profileFile(() ->
+                            ProfileFile.builder()
+                                    .type(ProfileFile.Type.CREDENTIALS)
+                                    .content(file)
+                                    .build())
                     .build();
         }
         if (access.keys().isEmpty()) {

@@ -276,11 +276,10 @@ final class S3ObjectStore implements ObjectStore {
             return Optional.empty();
         }
         return Optional.ofNullable(object.archiveStatusAsString())
-                .or(
-                        () ->
-                                Optional.ofNullable(object.storageClassAsString())
-                                        .filter(COLD_CLASSES::contains)
-                                        .filter(name -> !name.equals("INTELLIGENT_TIERING")));
+                .or(() ->
+                        Optional.ofNullable(object.storageClassAsString())
+                                .filter(COLD_CLASSES::contains)
+                                .filter(name -> !name.equals("INTELLIGENT_TIERING")));
     }
 
     /** Leaves out what no put has written, such as the folder markers of web consoles. */

@@ -115,11 +115,10 @@ class S3ObjectStoreTest implements ObjectStoreContract {
         Keys keys = new Keys("wrong-id", "wrong-secret");
         try (ObjectStore wrong = Buckets.open(server.endpoint(), URL, keys, Buckets.TIMEOUT)) {
             // The first refusal has no body, as when the client drops it.
-            server.faults.add(
-                    exchange -> {
-                        exchange.getRequestBody().readAllBytes();
-                        MockS3.respond(exchange, 403, new byte[0]);
-                    });
+            server.faults.add(exchange -> {
+                exchange.getRequestBody().readAllBytes();
+                MockS3.respond(exchange, 403, new byte[0]);
+            });
 
             assertFails(Kind.CREDENTIALS, () -> wrong.put("a", text("a")))
                     .hasMessageEndingWith(
@@ -134,11 +133,10 @@ class S3ObjectStoreTest implements ObjectStoreContract {
         assertFails(Kind.ACCESS_DENIED, () -> store.delete("a"))
                 .hasMessageContaining("s3:DeleteObject");
 
-        server.faults.add(
-                exchange -> {
-                    exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
-                    MockS3.error(exchange, 301, "PermanentRedirect");
-                });
+        server.faults.add(exchange -> {
+            exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
+            MockS3.error(exchange, 301, "PermanentRedirect");
+        });
         assertFails(Kind.REJECTED, () -> store.get("a")).hasMessageContaining("region eu-west-1");
 
         // Taking this for a missing object would report damage.
@@ -190,12 +188,11 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     }
 
     private Optional<String> archival(int status, Map<String, String> headers) throws IOException {
-        server.faults.add(
-                exchange -> {
-                    headers.forEach(exchange.getResponseHeaders()::add);
-                    boolean isHead = exchange.getRequestMethod().equals("HEAD");
-                    MockS3.respond(exchange, isHead ? status : 400, new byte[0]);
-                });
+        server.faults.add(exchange -> {
+            headers.forEach(exchange.getResponseHeaders()::add);
+            boolean isHead = exchange.getRequestMethod().equals("HEAD");
+            MockS3.respond(exchange, isHead ? status : 400, new byte[0]);
+        });
         return store.archival("a");
     }
 
@@ -219,14 +216,13 @@ class S3ObjectStoreTest implements ObjectStoreContract {
     void retriesAServerErrorAndACutResponse() throws IOException {
         server.faults.add(exchange -> MockS3.error(exchange, 500, "InternalError"));
         store.put("a", text("abcdef"));
-        server.faults.add(
-                exchange -> {
-                    exchange.getResponseHeaders().add("Content-Range", "bytes 1-4/6");
-                    exchange.sendResponseHeaders(206, 4);
-                    exchange.getResponseBody().write('b');
-                    exchange.getResponseBody().flush();
-                    throw new IOException("the server closes the connection");
-                });
+        server.faults.add(exchange -> {
+            exchange.getResponseHeaders().add("Content-Range", "bytes 1-4/6");
+            exchange.sendResponseHeaders(206, 4);
+            exchange.getResponseBody().write('b');
+            exchange.getResponseBody().flush();
+            throw new IOException("the server closes the connection");
+        });
 
         assertThat(store.get("a", 1, 4)).asString(UTF_8).isEqualTo("bcde");
     }

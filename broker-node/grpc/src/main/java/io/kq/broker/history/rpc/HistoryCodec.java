@@ -48,10 +48,8 @@ final class HistoryCodec {
         Set<String> wanted = Set.copyOf(names);
         Map<LineName, float[]> lines = new HashMap<>(all.lines());
         lines.keySet()
-                .removeIf(
-                        line ->
-                                !wanted.contains(
-                                        line.group().isEmpty() ? line.topic() : line.group()));
+                .removeIf(line ->
+                        !wanted.contains(line.group().isEmpty() ? line.topic() : line.group()));
         return new Excerpt(all.stepMillis(), all.firstMillis(), all.sinceMillis(), lines);
     }
 

@@ -47,10 +47,8 @@ public record HistoryReader(
                 .filter(voter -> voter != nodeId && image.isUp(voter))
                 .forEach(voter -> answers.add(ask(voter, request)));
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        all ->
-                                Memories.merged(
-                                        answers.stream().map(CompletableFuture::join).toList()));
+                .thenApply(all ->
+                        Memories.merged(answers.stream().map(CompletableFuture::join).toList()));
     }
 
     /** Whether nobody can know more: it remembers all that is asked for, or all that there was. */
@@ -72,18 +70,15 @@ public record HistoryReader(
 
     private CompletableFuture<ReadHistoryResponse> ask(int voter, ReadHistoryRequest request) {
         return channels.toNode(voter)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                                channel,
-                                                HistoryServiceGrpc.getReadHistoryMethod(),
-                                                request,
-                                                TIMEOUT)
-                                        .exceptionally(
-                                                silent -> ReadHistoryResponse.getDefaultInstance()))
-                .orElseGet(
-                        () ->
-                                CompletableFuture.completedFuture(
-                                        ReadHistoryResponse.getDefaultInstance()));
+                .map(channel ->
+                        UnaryCall.ask(
+                                        channel,
+                                        HistoryServiceGrpc.getReadHistoryMethod(),
+                                        request,
+                                        TIMEOUT)
+                                .exceptionally(silent -> ReadHistoryResponse.getDefaultInstance()))
+                .orElseGet(() ->
+                        CompletableFuture.completedFuture(
+                                ReadHistoryResponse.getDefaultInstance()));
     }
 }

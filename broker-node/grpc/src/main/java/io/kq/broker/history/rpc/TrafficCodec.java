@@ -18,17 +18,16 @@ final class TrafficCodec {
     static DescribeTrafficResponse toProto(NodeTraffic traffic) {
         Map<UUID, LedTopic.Builder> topics = new HashMap<>();
         traffic.partitions()
-                .forEach(
-                        (partition, extent) ->
-                                topics.computeIfAbsent(
-                                                partition.topicId(),
-                                                id ->
-                                                        LedTopic.newBuilder()
-                                                                .setTopicId(TopicIds.toBytes(id)))
-                                        .addPartitions(partition.partition())
-                                        .addStartOffsets(extent.start())
-                                        .addEndOffsets(extent.end())
-                                        .addSizesBytes(extent.sizeBytes()));
+                .forEach((partition, extent) ->
+                        topics.computeIfAbsent(
+                                        partition.topicId(),
+                                        id ->
+                                                LedTopic.newBuilder()
+                                                        .setTopicId(TopicIds.toBytes(id)))
+                                .addPartitions(partition.partition())
+                                .addStartOffsets(extent.start())
+                                .addEndOffsets(extent.end())
+                                .addSizesBytes(extent.sizeBytes()));
         DescribeTrafficResponse.Builder response =
                 DescribeTrafficResponse.newBuilder()
                         .setProducedRecords(traffic.recordsIn())

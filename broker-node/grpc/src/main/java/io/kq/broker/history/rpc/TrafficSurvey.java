@@ -28,21 +28,19 @@ public record TrafficSurvey(int nodeId, Supplier<NodeTraffic> own, NodeChannels 
             return CompletableFuture.completedFuture(own.get());
         }
         return channels.toNode(node)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                                channel,
-                                                HistoryServiceGrpc.getDescribeTrafficMethod(),
-                                                DescribeTrafficRequest.newBuilder()
-                                                        .setTotalsOnly(totalsOnly)
-                                                        .build(),
-                                                TIMEOUT)
-                                        .thenApply(TrafficCodec::parse))
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.UNREACHABLE,
-                                                "the address of node " + node + " is unknown")));
+                .map(channel ->
+                        UnaryCall.ask(
+                                        channel,
+                                        HistoryServiceGrpc.getDescribeTrafficMethod(),
+                                        DescribeTrafficRequest.newBuilder()
+                                                .setTotalsOnly(totalsOnly)
+                                                .build(),
+                                        TIMEOUT)
+                                .thenApply(TrafficCodec::parse))
+                .orElseGet(() ->
+                        CompletableFuture.failedFuture(
+                                new RejectedException(
+                                        ErrorCode.UNREACHABLE,
+                                        "the address of node " + node + " is unknown")));
     }
 }

@@ -122,8 +122,7 @@ public final class ClusterService extends ClusterServiceImplBase {
     public void watchMetadata(
             WatchMetadataRequest request, StreamObserver<WatchMetadataResponse> observer) {
         // The watch reports the topic when it exists.
-        var _ =
-                catalog.createMissing(Access.current().context(), request.getTopicsList(), false);
+        var _ = catalog.createMissing(Access.current().context(), request.getTopicsList(), false);
         watch.add(
                 (ServerCallStreamObserver<WatchMetadataResponse>) observer,
                 request,
@@ -138,14 +137,8 @@ public final class ClusterService extends ClusterServiceImplBase {
                 observer,
                 () ->
                         disks.ask(metadata.image().brokers().keySet())
-                                .thenCompose(
-                                        answers ->
-                                                scans.run(
-                                                        () ->
-                                                                details(
-                                                                        census.take(),
-                                                                        answers,
-                                                                        listener))),
+                                .thenCompose(answers ->
+                                        scans.run(() -> details(census.take(), answers, listener))),
                 details -> {
                     ListBrokersResponse.Builder answer = ListBrokersResponse.newBuilder();
                     details.values().forEach(answer::addBrokers);

@@ -38,11 +38,10 @@ public final class ConfigService extends ConfigServiceImplBase {
         ConfigResource resource = ConfigCodec.fromProto(request.getResource());
         Set<String> names =
                 request.getNamesList().stream()
-                        .map(
-                                name ->
-                                        resource.type() == ConfigResource.Type.BROKER
-                                                ? TopicDefaultKeys.canonical(name)
-                                                : name)
+                        .map(name ->
+                                resource.type() == ConfigResource.Type.BROKER
+                                        ? TopicDefaultKeys.canonical(name)
+                                        : name)
                         .collect(Collectors.toSet());
         Answers.unary(
                 observer,
@@ -51,11 +50,9 @@ public final class ConfigService extends ConfigServiceImplBase {
                         DescribeConfigsResponse.newBuilder()
                                 .addAllEntries(
                                         entries.stream()
-                                                .filter(
-                                                        entry ->
-                                                                names.isEmpty()
-                                                                        || names.contains(
-                                                                                entry.name()))
+                                                .filter(entry ->
+                                                        names.isEmpty()
+                                                                || names.contains(entry.name()))
                                                 .map(ConfigCodec::toProto)
                                                 .toList())
                                 .build());

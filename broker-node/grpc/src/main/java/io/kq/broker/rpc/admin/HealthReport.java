@@ -27,15 +27,14 @@ final class HealthReport {
         assessment.findings().forEach(finding -> report.addFindings(toProto(finding)));
         assessment
                 .raftGroups()
-                .forEach(
-                        group ->
-                                report.addRaftGroups(
-                                        RaftGroupHealth.newBuilder()
-                                                .setShard(group.group())
-                                                .setLeaderId(group.leaderId())
-                                                .addAllVoterIds(group.voters())
-                                                .addAllUpVoterIds(group.up())
-                                                .addAllRequiredNodeIds(group.requiredNodes())));
+                .forEach(group ->
+                        report.addRaftGroups(
+                                RaftGroupHealth.newBuilder()
+                                        .setShard(group.group())
+                                        .setLeaderId(group.leaderId())
+                                        .addAllVoterIds(group.voters())
+                                        .addAllUpVoterIds(group.up())
+                                        .addAllRequiredNodeIds(group.requiredNodes())));
         return report.build();
     }
 

@@ -24,10 +24,9 @@ record HoldPages(PartitionPage page, RequestContext context) {
         Stream<PartitionHold> own =
                 led.stream()
                         .filter(status -> status.id().topicId().equals(page.topic().id()))
-                        .filter(
-                                status ->
-                                        page.first() <= status.id().partition()
-                                                && status.id().partition() < page.end())
+                        .filter(status ->
+                                page.first() <= status.id().partition()
+                                        && status.id().partition() < page.end())
                         .map(this::toProto);
         return DescribeHoldsResponse.newBuilder()
                 .addAllHolds(
@@ -49,12 +48,11 @@ record HoldPages(PartitionPage page, RequestContext context) {
         if (RejectionCodec.fromThrowable(failure).code() != ErrorCode.UNSUPPORTED) {
             IntStream.range(page.first(), page.end())
                     .filter(partition -> page.leader(partition) == leader)
-                    .forEach(
-                            partition ->
-                                    response.addHoldsBuilder()
-                                            .setPartition(partition)
-                                            .setKind("unreported")
-                                            .setRelease("kq cluster health"));
+                    .forEach(partition ->
+                            response.addHoldsBuilder()
+                                    .setPartition(partition)
+                                    .setKind("unreported")
+                                    .setRelease("kq cluster health"));
         }
         return response.build();
     }

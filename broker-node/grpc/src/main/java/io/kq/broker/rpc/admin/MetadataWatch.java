@@ -167,21 +167,20 @@ public final class MetadataWatch implements AutoCloseable {
         Watcher watcher = new Watcher(observer, request, access, CallContext.LISTENER.get());
         observer.setOnCancelHandler(() -> loop.submit(() -> remove(watcher)));
         observer.setOnReadyHandler(() -> loop.submit(() -> tell(watcher)));
-        loop.submit(
-                () -> {
-                    if (watchers.size() >= WATCHERS_MAX) {
-                        observer.onError(
-                                new RejectedException(
-                                        ErrorCode.OVERLOADED,
-                                        "This node has reached its limit of "
-                                                + WATCHERS_MAX
-                                                + " metadata watches."));
-                        return;
-                    }
-                    watchers.add(watcher);
-                    watcherCount = watchers.size();
-                    tell(watcher);
-                });
+        loop.submit(() -> {
+            if (watchers.size() >= WATCHERS_MAX) {
+                observer.onError(
+                        new RejectedException(
+                                ErrorCode.OVERLOADED,
+                                "This node has reached its limit of "
+                                        + WATCHERS_MAX
+                                        + " metadata watches."));
+                return;
+            }
+            watchers.add(watcher);
+            watcherCount = watchers.size();
+            tell(watcher);
+        });
     }
 
     private void remove(Watcher watcher) {
@@ -206,20 +205,18 @@ public final class MetadataWatch implements AutoCloseable {
     }
 
     private void endAll(String why) {
-        watchers.forEach(
-                watcher ->
-                        watcher.observer.onError(new RejectedException(ErrorCode.NOT_READY, why)));
+        watchers.forEach(watcher ->
+                watcher.observer.onError(new RejectedException(ErrorCode.NOT_READY, why)));
         watchers.clear();
     }
 
     private void onUpdate(MetadataDelta delta) {
         news.accumulateAndGet(delta, (told, next) -> told == null ? next : told.then(next));
         if (scheduled.compareAndSet(false, true)) {
-            loop.submit(
-                    () -> {
-                        scheduled.set(false);
-                        tellAll();
-                    });
+            loop.submit(() -> {
+                scheduled.set(false);
+                tellAll();
+            });
         }
     }
 
@@ -265,7 +262,7 @@ public final class MetadataWatch implements AutoCloseable {
     }
 
     @SuppressWarnings("ReferenceEquality")
-private void tell(
+    private void tell(
             Watcher watcher,
             MetadataImage now,
             QuorumNow quorumNow,
@@ -342,9 +339,8 @@ private void tell(
                 MetadataChange.newBuilder().addAllRemovedBrokerIds(difference.removedBrokers());
         for (int id : difference.brokers()) {
             image.broker(id)
-                    .ifPresent(
-                            broker ->
-                                    change.addBrokers(ImageCodec.broker(broker, watcher.listener)));
+                    .ifPresent(broker ->
+                            change.addBrokers(ImageCodec.broker(broker, watcher.listener)));
         }
         difference.removedTopics().forEach(id -> change.addRemovedTopicIds(UuidBytes.of(id)));
         return change;

@@ -19,11 +19,10 @@ record PartitionPage(TopicImage topic, int first, int end) {
             String name, int firstPartition, int partitionCount, MetadataImage image) {
         TopicImage topic =
                 image.topic(name)
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.TOPIC_NOT_FOUND,
-                                                "Topic '" + name + "' does not exist."));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.TOPIC_NOT_FOUND,
+                                        "Topic '" + name + "' does not exist."));
         if (firstPartition < 0) {
             throw new RejectedException(
                     ErrorCode.INVALID_ARGUMENT,

@@ -167,14 +167,13 @@ public final class PartitionService extends PartitionServiceImplBase {
                         ? ReassignmentPlan.spreadOver(allowed, topics, wanted, image)
                         : ReassignmentPlan.moveTo(allowed, topics, wanted, image);
         PlanReassignmentsResponse.Builder answer = PlanReassignmentsResponse.newBuilder();
-        plan.forEach(
-                (partition, target) ->
-                        answer.addReassignments(
-                                ReplicaReassignment.newBuilder()
-                                        .setPartition(
-                                                PartitionCodec.ref(
-                                                        partition.topic(), partition.partition()))
-                                        .addAllReplicaIds(target)));
+        plan.forEach((partition, target) ->
+                answer.addReassignments(
+                        ReplicaReassignment.newBuilder()
+                                .setPartition(
+                                        PartitionCodec.ref(
+                                                partition.topic(), partition.partition()))
+                                .addAllReplicaIds(target)));
         return answer.build();
     }
 
@@ -199,10 +198,9 @@ public final class PartitionService extends PartitionServiceImplBase {
             }
         }
         return image.replicaHosts().stream()
-                .filter(
-                        broker ->
-                                request.getBrokerIdsList().isEmpty()
-                                        || request.getBrokerIdsList().contains(broker.id()))
+                .filter(broker ->
+                        request.getBrokerIdsList().isEmpty()
+                                || request.getBrokerIdsList().contains(broker.id()))
                 .filter(broker -> !request.getExcludedBrokerIdsList().contains(broker.id()))
                 .toList();
     }
@@ -216,10 +214,9 @@ public final class PartitionService extends PartitionServiceImplBase {
         for (String name : new TreeSet<>(names)) {
             found.add(
                     image.topic(name)
-                            .orElseThrow(
-                                    () ->
-                                            TopicCatalog.notFound(
-                                                    Access.current().context(), name, image)));
+                            .orElseThrow(() ->
+                                    TopicCatalog.notFound(
+                                            Access.current().context(), name, image)));
         }
         return found;
     }

@@ -31,12 +31,11 @@ final class ReplicaPages {
         for (LogDirectory directory : directories) {
             directory
                     .replicaBytesByName(image)
-                    .forEach(
-                            (partition, bytes) -> {
-                                if (topics.isEmpty() || topics.contains(partition.topic())) {
-                                    found.put(partition, replica(partition, directory, bytes));
-                                }
-                            });
+                    .forEach((partition, bytes) -> {
+                        if (topics.isEmpty() || topics.contains(partition.topic())) {
+                            found.put(partition, replica(partition, directory, bytes));
+                        }
+                    });
         }
         String after = PageToken.parse(request.getPageToken());
         Map<TopicPartition, StoredReplica> rest =

@@ -130,13 +130,11 @@ public final class ReplicaService extends ReplicaServiceGrpc.ReplicaServiceImplB
         List<CompletableFuture<A>> others =
                 page.leaders().stream()
                         .filter(leader -> leader != nodeId && !context.isForwarded())
-                        .map(
-                                leader ->
-                                        forwarder
-                                                .send(leader, method, request, timeout, context)
-                                                .orElseGet(() -> failedFuture(unreachable(leader)))
-                                                .exceptionally(
-                                                        failure -> fallback.apply(leader, failure)))
+                        .map(leader ->
+                                forwarder
+                                        .send(leader, method, request, timeout, context)
+                                        .orElseGet(() -> failedFuture(unreachable(leader)))
+                                        .exceptionally(failure -> fallback.apply(leader, failure)))
                         .toList();
         return CompletableFuture.allOf(others.toArray(CompletableFuture[]::new))
                 .thenApply(done -> others.stream().map(CompletableFuture::join).toList());

@@ -85,11 +85,8 @@ public final class VoterCalls {
                 voter ->
                         changes.add(request.getNodeId())
                                 .thenApply(done -> change(done, voter))
-                                .thenApply(
-                                        change ->
-                                                AddVoterResponse.newBuilder()
-                                                        .setChange(change)
-                                                        .build()),
+                                .thenApply(change ->
+                                        AddVoterResponse.newBuilder().setChange(change).build()),
                 answer -> answer.getChange().getVersion());
     }
 
@@ -100,11 +97,8 @@ public final class VoterCalls {
                 voter ->
                         changes.remove(request.getNodeId())
                                 .thenApply(done -> change(done, voter))
-                                .thenApply(
-                                        change ->
-                                                RemoveVoterResponse.newBuilder()
-                                                        .setChange(change)
-                                                        .build()),
+                                .thenApply(change ->
+                                        RemoveVoterResponse.newBuilder().setChange(change).build()),
                 answer -> answer.getChange().getVersion());
     }
 
@@ -115,11 +109,10 @@ public final class VoterCalls {
                 voter ->
                         changes.replace(request.getNodeId())
                                 .thenApply(done -> change(done, voter))
-                                .thenApply(
-                                        change ->
-                                                ReplaceVoterResponse.newBuilder()
-                                                        .setChange(change)
-                                                        .build()),
+                                .thenApply(change ->
+                                        ReplaceVoterResponse.newBuilder()
+                                                .setChange(change)
+                                                .build()),
                 answer -> answer.getChange().getVersion());
     }
 
@@ -131,14 +124,11 @@ public final class VoterCalls {
             ToLongFunction<A> version) {
         return controller
                 .forCaller(method, request, local, BOUND)
-                .thenCompose(
-                        answer ->
-                                waits.until(
-                                                image ->
-                                                        image.index()
-                                                                >= version.applyAsLong(answer),
-                                                CATCH_UP_BOUND)
-                                        .thenApply(shown -> answer));
+                .thenCompose(answer ->
+                        waits.until(
+                                        image -> image.index() >= version.applyAsLong(answer),
+                                        CATCH_UP_BOUND)
+                                .thenApply(shown -> answer));
     }
 
     private VoterChange change(ChangedVoters done, MetadataQuorum voter) {

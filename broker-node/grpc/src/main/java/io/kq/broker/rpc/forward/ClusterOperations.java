@@ -84,12 +84,9 @@ final class ClusterOperations {
                         ? Optional.of(RejectionCodec.fromProto(result.getError()))
                         : Optional.empty(),
                 result.getUnclean().getRunningLogsList().stream()
-                        .map(
-                                end ->
-                                        new ElectionResult.LogEnd(
-                                                end.getBrokerId(),
-                                                end.getLastEpoch(),
-                                                end.getEndOffset()))
+                        .map(end ->
+                                new ElectionResult.LogEnd(
+                                        end.getBrokerId(), end.getLastEpoch(), end.getEndOffset()))
                         .toList());
     }
 

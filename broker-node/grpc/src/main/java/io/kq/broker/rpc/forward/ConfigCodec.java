@@ -80,12 +80,11 @@ public final class ConfigCodec {
                 entry.getReadOnly(),
                 entry.getDocumentation(),
                 entry.getSynonymsList().stream()
-                        .map(
-                                synonym ->
-                                        new Synonym(
-                                                synonym.getName(),
-                                                synonym.getValue(),
-                                                fromProto(synonym.getSource())))
+                        .map(synonym ->
+                                new Synonym(
+                                        synonym.getName(),
+                                        synonym.getValue(),
+                                        fromProto(synonym.getSource())))
                         .toList());
     }
 
@@ -169,11 +168,10 @@ public final class ConfigCodec {
                         .setRequestId(id)
                         .setResource(resource)
                         .setValidateOnly(validateOnly);
-        changes.forEach(
-                (name, value) -> {
-                    ConfigChange.Builder change = request.addChangesBuilder().setName(name);
-                    value.ifPresent(change::setValue);
-                });
+        changes.forEach((name, value) -> {
+            ConfigChange.Builder change = request.addChangesBuilder().setName(name);
+            value.ifPresent(change::setValue);
+        });
         return request.build();
     }
 }

@@ -53,11 +53,8 @@ public final class GrpcRemoteBrokers implements RemoteBrokers {
                         timeout,
                         origin)
                 .orElseGet(() -> failedFuture(unreachable(brokerId)))
-                .thenApply(
-                        response ->
-                                response.getEntriesList().stream()
-                                        .map(ConfigCodec::fromProto)
-                                        .toList());
+                .thenApply(response ->
+                        response.getEntriesList().stream().map(ConfigCodec::fromProto).toList());
     }
 
     @Override
@@ -67,14 +64,12 @@ public final class GrpcRemoteBrokers implements RemoteBrokers {
                         BirthServiceGrpc.getIdentifyMethod(),
                         IdentifyRequest.getDefaultInstance(),
                         timeout)
-                .thenApply(
-                        response ->
-                                new UpgradeMetadata.Reader(
-                                        UuidBytes.parse(
-                                                response.getIncarnationId(), "incarnation_id"),
-                                        Math.max(
-                                                FeatureLevel.METADATA_FIRST,
-                                                response.getMetadataVersionMax())));
+                .thenApply(response ->
+                        new UpgradeMetadata.Reader(
+                                UuidBytes.parse(response.getIncarnationId(), "incarnation_id"),
+                                Math.max(
+                                        FeatureLevel.METADATA_FIRST,
+                                        response.getMetadataVersionMax())));
     }
 
     @Override

@@ -57,15 +57,12 @@ public final class GrpcRemoteController implements RemoteController {
         int controllerId = attempt.controllerId();
         return forwarder
                 .send(controllerId, method, request, attempt.timeout(), attempt.origin())
-                .orElseGet(
-                        () ->
-                                failedFuture(
-                                        new RejectedException(
-                                                        ErrorCode.NOT_CONTROLLER,
-                                                        "the address of the active controller is"
-                                                                + " not known yet")
-                                                .with(
-                                                        "leader_id",
-                                                        Integer.toString(controllerId))));
+                .orElseGet(() ->
+                        failedFuture(
+                                new RejectedException(
+                                                ErrorCode.NOT_CONTROLLER,
+                                                "the address of the active controller is"
+                                                        + " not known yet")
+                                        .with("leader_id", Integer.toString(controllerId))));
     }
 }

@@ -67,12 +67,11 @@ public final class QuorumCodec {
                 response.getBefore(),
                 response.getAfter(),
                 response.getReadersList().stream()
-                        .map(
-                                node ->
-                                        new MetadataUpgrade.NodeSupport(
-                                                node.getNodeId(),
-                                                node.getSoftwareVersion(),
-                                                node.getMetadataVersionMax()))
+                        .map(node ->
+                                new MetadataUpgrade.NodeSupport(
+                                        node.getNodeId(),
+                                        node.getSoftwareVersion(),
+                                        node.getMetadataVersionMax()))
                         .toList());
     }
 }

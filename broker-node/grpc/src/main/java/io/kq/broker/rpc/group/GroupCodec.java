@@ -42,12 +42,11 @@ public final class GroupCodec {
 
     public static List<TopicPartition> partitionsToProto(List<NamedPartition> partitions) {
         return partitions.stream()
-                .map(
-                        one ->
-                                TopicPartition.newBuilder()
-                                        .setTopic(one.topic())
-                                        .setPartition(one.partition())
-                                        .build())
+                .map(one ->
+                        TopicPartition.newBuilder()
+                                .setTopic(one.topic())
+                                .setPartition(one.partition())
+                                .build())
                 .toList();
     }
 

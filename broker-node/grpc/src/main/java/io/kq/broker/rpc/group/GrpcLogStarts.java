@@ -52,15 +52,14 @@ public final class GrpcLogStarts implements LogStarts {
                             .setPartition(partition.partition()));
         }
         return channels.toNode(leaderId)
-                .map(
-                        channel ->
-                                UnaryCall.forward(
-                                                channel,
-                                                LogServiceGrpc.getListOffsetsMethod(),
-                                                request.build(),
-                                                TIMEOUT,
-                                                nodeId)
-                                        .thenApply(GrpcLogStarts::offsets))
+                .map(channel ->
+                        UnaryCall.forward(
+                                        channel,
+                                        LogServiceGrpc.getListOffsetsMethod(),
+                                        request.build(),
+                                        TIMEOUT,
+                                        nodeId)
+                                .thenApply(GrpcLogStarts::offsets))
                 .orElseGet(() -> CompletableFuture.completedFuture(Map.of()));
     }
 

@@ -36,9 +36,8 @@ record GrpcShareCoordinator(GrpcRemoteCoordinator remote, RemoteCoordinator.Targ
         ReadShareGroupRequest request =
                 ReadShareGroupRequest.newBuilder().setGroupId(groupId).build();
         return remote.send(target, ShareCoordinatorServiceGrpc.getReadShareGroupMethod(), request)
-                .thenApply(
-                        response ->
-                                ShareGroupCodec.decodeGroup(groupId, response.getRecordsList()));
+                .thenApply(response ->
+                        ShareGroupCodec.decodeGroup(groupId, response.getRecordsList()));
     }
 
     @Override

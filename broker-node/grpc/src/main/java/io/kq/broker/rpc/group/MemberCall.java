@@ -138,12 +138,11 @@ final class MemberCall implements SessionPeer, MemberStream {
         var _ =
                 member.commit(commit.getMemberEpoch(), offsets)
                         .whenComplete((result, failure) -> commits.finish(request, failure != null))
-                        .thenAccept(
-                                result -> {
-                                    share.give(bytes);
-                                    committed(correlationId, result);
-                                    onReady.run();
-                                });
+                        .thenAccept(result -> {
+                            share.give(bytes);
+                            committed(correlationId, result);
+                            onReady.run();
+                        });
     }
 
     private void committed(long correlationId, StreamingMember.Committed result) {

@@ -42,7 +42,7 @@ final class MemberPermit {
      * @throws io.kq.protocol.RejectedException PERMISSION_DENIED
      */
     @SuppressWarnings("ReferenceEquality")
-void require(SessionRequest message) {
+    void require(SessionRequest message) {
         if (message.hasJoin()) {
             JoinGroup join = message.getJoin();
             Joined next = new Joined(join.getGroup(), join.getTopicsList(), join.getTopicPattern());

@@ -91,13 +91,12 @@ final class SessionCodec {
                 .map(RejectionCodec::fromThrowable)
                 .ifPresent(error -> committed.setError(RejectionCodec.toProto(error)));
         result.rejected()
-                .forEach(
-                        (partition, error) ->
-                                committed.addRefused(
-                                        PartitionError.newBuilder()
-                                                .setTopic(partition.topic())
-                                                .setPartition(partition.partition())
-                                                .setError(RejectionCodec.toProto(error))));
+                .forEach((partition, error) ->
+                        committed.addRefused(
+                                PartitionError.newBuilder()
+                                        .setTopic(partition.topic())
+                                        .setPartition(partition.partition())
+                                        .setError(RejectionCodec.toProto(error))));
         return committed.build();
     }
 }

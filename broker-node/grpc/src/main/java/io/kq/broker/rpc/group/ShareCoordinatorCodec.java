@@ -54,11 +54,9 @@ final class ShareCoordinatorCodec {
                         .setMemberEpoch(reply.memberEpoch())
                         .setHeartbeatIntervalMs(reply.intervalMillis());
         reply.assignment()
-                .ifPresent(
-                        partitions ->
-                                proto.getAssignmentBuilder()
-                                        .addAllPartitions(
-                                                ShareGroupCodec.encodePartitions(partitions)));
+                .ifPresent(partitions ->
+                        proto.getAssignmentBuilder()
+                                .addAllPartitions(ShareGroupCodec.encodePartitions(partitions)));
         return proto.build();
     }
 

@@ -44,12 +44,11 @@ final class StreamsGroupCodec {
 
     private static List<StreamsTask> toProto(Set<Task> tasks) {
         return tasks.stream()
-                .map(
-                        task ->
-                                StreamsTask.newBuilder()
-                                        .setSubtopology(task.subtopology())
-                                        .setPartition(task.partition())
-                                        .build())
+                .map(task ->
+                        StreamsTask.newBuilder()
+                                .setSubtopology(task.subtopology())
+                                .setPartition(task.partition())
+                                .build())
                 .toList();
     }
 

@@ -92,11 +92,9 @@ public final class HttpCall implements AutoCloseable {
     public Map<String, String> headers() {
         Map<String, String> headers = new HashMap<>();
         request.headers()
-                .forEach(
-                        header ->
-                                headers.putIfAbsent(
-                                        header.getKey().toLowerCase(Locale.ROOT),
-                                        header.getValue()));
+                .forEach(header ->
+                        headers.putIfAbsent(
+                                header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
         return headers;
     }
 

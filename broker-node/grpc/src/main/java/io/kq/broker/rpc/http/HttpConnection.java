@@ -109,13 +109,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /** A header of four bytes takes thirty times as much heap. */
     private DefaultHttpHeadersFactory counting(DefaultHttpHeadersFactory headers) {
-        return headers.withNameValidator(
-                name -> {
-                    headers.getNameValidator().validateName(name);
-                    if (++headerCount > HEADERS_MAX) {
-                        throw new IllegalArgumentException("too many headers");
-                    }
-                });
+        return headers.withNameValidator(name -> {
+            headers.getNameValidator().validateName(name);
+            if (++headerCount > HEADERS_MAX) {
+                throw new IllegalArgumentException("too many headers");
+            }
+        });
     }
 
     /** Charges input to the budget before the decoder keeps it. */

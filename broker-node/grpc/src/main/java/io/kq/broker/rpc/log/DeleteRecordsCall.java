@@ -25,12 +25,9 @@ final class DeleteRecordsCall {
             LogServiceContext serviceContext, CallOrigin origin, DeleteRecordsRequest request) {
         List<Deletion> deletions =
                 request.getDeletionsList().stream()
-                        .map(
-                                one ->
-                                        new Deletion(
-                                                one.getTopic(),
-                                                one.getPartition(),
-                                                one.getBeforeOffset()))
+                        .map(one ->
+                                new Deletion(
+                                        one.getTopic(), one.getPartition(), one.getBeforeOffset()))
                         .toList();
         List<Routed<Long>> routed =
                 serviceContext.operations().deletions().delete(origin.context(), deletions);
@@ -45,14 +42,11 @@ final class DeleteRecordsCall {
                             .exceptionally(failure -> failed(deletion, failure)));
         }
         return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                DeleteRecordsResponse.newBuilder()
-                                        .addAllResults(
-                                                results.stream()
-                                                        .map(CompletableFuture::join)
-                                                        .toList())
-                                        .build());
+                .thenApply(done ->
+                        DeleteRecordsResponse.newBuilder()
+                                .addAllResults(
+                                        results.stream().map(CompletableFuture::join).toList())
+                                .build());
     }
 
     private static CompletableFuture<RecordDeletionResult> forward(

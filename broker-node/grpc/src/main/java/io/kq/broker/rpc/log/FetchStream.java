@@ -128,15 +128,14 @@ final class FetchStream extends ServerCall.Listener<FetchRequest> implements Fet
 
     @Override
     public void onReady() {
-        session.submit(
-                () -> {
-                    if (call.isReady()) {
-                        largeBatches.sent();
-                    }
-                    if (requestOwed) {
-                        requestNext();
-                    }
-                });
+        session.submit(() -> {
+            if (call.isReady()) {
+                largeBatches.sent();
+            }
+            if (requestOwed) {
+                requestNext();
+            }
+        });
         session.drain();
     }
 

@@ -26,12 +26,11 @@ public record GrpcOffsetsLog(NodeChannels channels, int nodeId) implements Offse
                         .setOffset(offset)
                         .build();
         return ask(OffsetsTopicServiceGrpc.getReadOffsetsTopicMethod(), request)
-                .thenApply(
-                        page ->
-                                new Page(
-                                        ByteBuffer.wrap(page.getBatches().toByteArray()),
-                                        page.getNextOffset(),
-                                        page.getLast()));
+                .thenApply(page ->
+                        new Page(
+                                ByteBuffer.wrap(page.getBatches().toByteArray()),
+                                page.getNextOffset(),
+                                page.getLast()));
     }
 
     @Override

@@ -65,11 +65,10 @@ public final class GrpcRemoteMarkers implements RemoteMarkers {
                         MarkerServiceGrpc.getFindCommitsMethod(),
                         request.build(),
                         SEARCH_TIMEOUT)
-                .thenApply(
-                        response ->
-                                response.getCommitsList().stream()
-                                        .map(GrpcRemoteMarkers::marker)
-                                        .collect(Collectors.toSet()));
+                .thenApply(response ->
+                        response.getCommitsList().stream()
+                                .map(GrpcRemoteMarkers::marker)
+                                .collect(Collectors.toSet()));
     }
 
     private static TransactionMarker marker(FindCommitsResponse.Commit commit) {

@@ -59,12 +59,11 @@ final class LeaderCalls {
                 marked.newCall(
                         method, CallOptions.DEFAULT.withDeadlineAfter(RESPONSE_MAX.plus(wait)));
         CompletableFuture<?> _ =
-                answer.whenComplete(
-                        (done, failure) -> {
-                            if (answer.isCancelled()) {
-                                call.cancel("the caller stopped waiting", null);
-                            }
-                        });
+                answer.whenComplete((done, failure) -> {
+                    if (answer.isCancelled()) {
+                        call.cancel("the caller stopped waiting", null);
+                    }
+                });
         ClientCalls.asyncUnaryCall(call, request, new Answer<>(leader, answer));
         return answer;
     }

@@ -55,14 +55,13 @@ final class ListOffsetsCall {
         call.elsewhere.values().forEach(call::ask);
         CompletableFuture<ListOffsetsResponse> answer =
                 CompletableFuture.allOf(call.answers.toArray(CompletableFuture[]::new))
-                        .thenApply(
-                                done ->
-                                        ListOffsetsResponse.newBuilder()
-                                                .addAllAnswers(
-                                                        call.answers.stream()
-                                                                .map(CompletableFuture::join)
-                                                                .toList())
-                                                .build());
+                        .thenApply(done ->
+                                ListOffsetsResponse.newBuilder()
+                                        .addAllAnswers(
+                                                call.answers.stream()
+                                                        .map(CompletableFuture::join)
+                                                        .toList())
+                                        .build());
         call.lookups.start(answer::isCancelled);
         return answer;
     }

@@ -58,11 +58,10 @@ public final class MarkerService extends MarkerServiceImplBase {
             FindCommitsRequest request, StreamObserver<FindCommitsResponse> observer) {
         List<TopicIdPartition> partitions =
                 request.getPartitionsList().stream()
-                        .map(
-                                one ->
-                                        new TopicIdPartition(
-                                                UuidBytes.parse(one.getTopicId(), "topic_id"),
-                                                one.getPartition()))
+                        .map(one ->
+                                new TopicIdPartition(
+                                        UuidBytes.parse(one.getTopicId(), "topic_id"),
+                                        one.getPartition()))
                         .toList();
         Answers.unary(
                 observer,

@@ -13,8 +13,8 @@ import io.kq.v1.Header;
 import io.kq.v1.Record;
 import io.kq.v1.Records;
 import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Records in plain form, packed on their way in and unpacked on their way out. */

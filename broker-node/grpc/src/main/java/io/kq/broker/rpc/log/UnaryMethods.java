@@ -114,26 +114,24 @@ final class UnaryMethods extends LogServiceGrpc.LogServiceImplBase {
             return;
         }
         call.setOnCloseHandler(share::close);
-        call.setOnCancelHandler(
-                () -> {
-                    answer.cancel(false);
-                    share.close();
-                });
+        call.setOnCancelHandler(() -> {
+            answer.cancel(false);
+            share.close();
+        });
         CompletableFuture<?> _ =
-                answer.whenComplete(
-                        (value, failure) -> {
-                            if (answer.isCancelled()) {
-                                return;
-                            }
-                            if (failure != null) {
-                                fail(observer, failure);
-                            } else if (!share.tryTake(value.getSerializedSize())) {
-                                fail(observer, overloaded());
-                            } else {
-                                observer.onNext(value);
-                                observer.onCompleted();
-                            }
-                        });
+                answer.whenComplete((value, failure) -> {
+                    if (answer.isCancelled()) {
+                        return;
+                    }
+                    if (failure != null) {
+                        fail(observer, failure);
+                    } else if (!share.tryTake(value.getSerializedSize())) {
+                        fail(observer, overloaded());
+                    } else {
+                        observer.onNext(value);
+                        observer.onCompleted();
+                    }
+                });
     }
 
     private static RejectedException overloaded() {

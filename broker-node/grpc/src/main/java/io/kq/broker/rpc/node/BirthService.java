@@ -37,10 +37,8 @@ public final class BirthService extends BirthServiceImplBase {
         Self self = birth.self();
         if (request.hasVoter()) {
             VoterCodec.fromProto(List.of(request.getVoter()))
-                    .forEach(
-                            voter ->
-                                    announced.add(
-                                            new Announcement(request.getClusterId(), voter), self));
+                    .forEach(voter ->
+                            announced.add(new Announcement(request.getClusterId(), voter), self));
         }
         Answers.one(
                 observer,

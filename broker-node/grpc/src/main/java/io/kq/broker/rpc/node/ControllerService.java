@@ -97,9 +97,8 @@ public final class ControllerService extends ControllerServiceImplBase {
 
     private MetadataQuorum voter() {
         return quorum.get()
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.NOT_CONTROLLER, "this node is not a voter"));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.NOT_CONTROLLER, "this node is not a voter"));
     }
 }

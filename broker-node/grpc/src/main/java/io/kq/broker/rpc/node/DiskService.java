@@ -42,17 +42,12 @@ public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
                         .setBlocked(report.blocked())
                         .build();
         return channels.toReportDisks(nodeId)
-                .map(
-                        channel ->
-                                UnaryCall.raw(
-                                        channel,
-                                        DiskServiceGrpc.getCompareDisksMethod(),
-                                        request,
-                                        timeout))
+                .map(channel ->
+                        UnaryCall.raw(
+                                channel, DiskServiceGrpc.getCompareDisksMethod(), request, timeout))
                 .orElseGet(() -> UnaryCall.unknownAddress(nodeId))
-                .thenApply(
-                        response ->
-                                new DiskLatency(response.getWorstNanos(), response.getBusyNanos()));
+                .thenApply(response ->
+                        new DiskLatency(response.getWorstNanos(), response.getBusyNanos()));
     }
 
     @Override
@@ -83,14 +78,13 @@ public final class DiskService extends DiskServiceGrpc.DiskServiceImplBase {
         return Stream.of(Condition.values())
                 .filter(condition -> toProto(condition) == request.getCondition())
                 .findFirst()
-                .map(
-                        condition ->
-                                new DiskReport(
-                                        request.getNodeId(),
-                                        request.getBrokerEpoch(),
-                                        condition,
-                                        request.getDirectory(),
-                                        request.getBlocked()));
+                .map(condition ->
+                        new DiskReport(
+                                request.getNodeId(),
+                                request.getBrokerEpoch(),
+                                condition,
+                                request.getDirectory(),
+                                request.getBlocked()));
     }
 
     private static DiskCondition toProto(Condition condition) {

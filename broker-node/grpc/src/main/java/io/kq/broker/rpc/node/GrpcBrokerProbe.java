@@ -44,9 +44,8 @@ public final class GrpcBrokerProbe implements BrokerProbe {
 
     private CompletableFuture<Answer> probe(BrokerImage broker, HostPort address) {
         return GrpcVoterDirectory.ask(loops, address, TIMEOUT)
-                .handle(
-                        (said, failure) ->
-                                failure == null ? answered(broker, said) : failed(failure));
+                .handle((said, failure) ->
+                        failure == null ? answered(broker, said) : failed(failure));
     }
 
     private static Answer answered(BrokerImage asked, IdentifyResponse said) {

@@ -48,15 +48,14 @@ public final class GrpcFeedConnector implements FeedConnector {
                         .setLastIndex(lastIndex)
                         .setLastTerm(lastTerm)
                         .build();
-        Context.ROOT.run(
-                () ->
-                        ClientCalls.asyncServerStreamingCall(
-                                channel.get()
-                                        .newCall(
-                                                MetadataFeedServiceGrpc.getFollowMethod(),
-                                                CallOptions.DEFAULT),
-                                request,
-                                stream));
+        Context.ROOT.run(() ->
+                ClientCalls.asyncServerStreamingCall(
+                        channel.get()
+                                .newCall(
+                                        MetadataFeedServiceGrpc.getFollowMethod(),
+                                        CallOptions.DEFAULT),
+                        request,
+                        stream));
         return stream;
     }
 

@@ -49,16 +49,14 @@ public final class GrpcMarkExchange implements MarkExchange, AutoCloseable {
                                 .build(),
                         timeout)
                 .thenApply(reply -> Optional.of(ContinuityCodec.fromProto(reply.getMarks())))
-                .exceptionallyCompose(
-                        failure -> {
-                            if (Status.fromThrowable(failure).getCode()
-                                    == Status.Code.UNIMPLEMENTED) {
-                                return CompletableFuture.completedFuture(Optional.empty());
-                            }
-                            channels.remove(address, channel);
-                            channel.shutdownNow();
-                            return CompletableFuture.failedFuture(failure);
-                        });
+                .exceptionallyCompose(failure -> {
+                    if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
+                        return CompletableFuture.completedFuture(Optional.empty());
+                    }
+                    channels.remove(address, channel);
+                    channel.shutdownNow();
+                    return CompletableFuture.failedFuture(failure);
+                });
     }
 
     @Override

@@ -31,16 +31,13 @@ public final class GrpcNodeProbe implements NodeProbe {
                     new IllegalArgumentException("no port in " + address));
         }
         IdentifyRequest.Builder request = IdentifyRequest.newBuilder();
-        caller.ifPresent(
-                own ->
-                        request.setClusterId(own.clusterId())
-                                .setVoter(VoterCodec.toProto(List.of(own.voter())).get(0)));
+        caller.ifPresent(own ->
+                request.setClusterId(own.clusterId())
+                        .setVoter(VoterCodec.toProto(List.of(own.voter())).get(0)));
         return GrpcVoterDirectory.ask(loops, address, request.build(), timeout)
-                .thenApply(
-                        response ->
-                                new Sighting(
-                                        GrpcVoterDirectory.self(response),
-                                        UuidBytes.parse(
-                                                response.getIncarnationId(), "incarnation_id")));
+                .thenApply(response ->
+                        new Sighting(
+                                GrpcVoterDirectory.self(response),
+                                UuidBytes.parse(response.getIncarnationId(), "incarnation_id")));
     }
 }

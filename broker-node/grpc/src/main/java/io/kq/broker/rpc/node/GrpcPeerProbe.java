@@ -29,17 +29,14 @@ public final class GrpcPeerProbe implements PeerProbe {
     @Override
     public CompletableFuture<Boolean> reaches(int nodeId, Duration timeout) {
         return channelTo(nodeId)
-                .thenCompose(
-                        channel ->
-                                UnaryCall.raw(
-                                                channel,
-                                                BirthServiceGrpc.getIdentifyMethod(),
-                                                IdentifyRequest.getDefaultInstance(),
-                                                timeout)
-                                        .handle(
-                                                (response, failure) ->
-                                                        failure == null
-                                                                && response.getNodeId() == nodeId));
+                .thenCompose(channel ->
+                        UnaryCall.raw(
+                                        channel,
+                                        BirthServiceGrpc.getIdentifyMethod(),
+                                        IdentifyRequest.getDefaultInstance(),
+                                        timeout)
+                                .handle((response, failure) ->
+                                        failure == null && response.getNodeId() == nodeId));
     }
 
     @Override
@@ -50,26 +47,21 @@ public final class GrpcPeerProbe implements PeerProbe {
                         .setTimeoutMs(Math.toIntExact(timeout.toMillis()))
                         .build();
         return channelTo(witnessId)
-                .thenCompose(
-                        channel ->
-                                UnaryCall.ask(
-                                        channel,
-                                        ReachabilityServiceGrpc.getProbeNodeMethod(),
-                                        request,
-                                        timeout.multipliedBy(2)))
+                .thenCompose(channel ->
+                        UnaryCall.ask(
+                                channel,
+                                ReachabilityServiceGrpc.getProbeNodeMethod(),
+                                request,
+                                timeout.multipliedBy(2)))
                 .thenApply(ProbeNodeResponse::getReached);
     }
 
     private CompletableFuture<Channel> channelTo(int nodeId) {
-        return channels.thenApply(
-                known ->
-                        known.toProbe(nodeId)
-                                .orElseThrow(
-                                        () ->
-                                                new RejectedException(
-                                                        ErrorCode.UNREACHABLE,
-                                                        "No address is known for node "
-                                                                + nodeId
-                                                                + ".")));
+        return channels.thenApply(known ->
+                known.toProbe(nodeId)
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.UNREACHABLE,
+                                        "No address is known for node " + nodeId + ".")));
     }
 }

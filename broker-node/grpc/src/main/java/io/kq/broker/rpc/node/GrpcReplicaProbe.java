@@ -65,15 +65,14 @@ public final class GrpcReplicaProbe implements ReplicaProbe {
         }
         CompletableFuture<?> _ =
                 ask(broker, StorageServiceGrpc.getAdvanceLogStartsMethod(), request.build())
-                        .whenComplete(
-                                (response, failure) -> {
-                                    if (failure != null) {
-                                        LOG.debug(
-                                                "Failed to request deletions, will retry broker={}",
-                                                broker.id(),
-                                                failure);
-                                    }
-                                });
+                        .whenComplete((response, failure) -> {
+                            if (failure != null) {
+                                LOG.debug(
+                                        "Failed to request deletions, will retry broker={}",
+                                        broker.id(),
+                                        failure);
+                            }
+                        });
     }
 
     private <Q, R> CompletableFuture<R> ask(

@@ -46,14 +46,13 @@ public final class GrpcSessionConnector implements SessionConnector {
             return new Stream(listener);
         }
         Stream stream = new Stream(listener);
-        Context.ROOT.run(
-                () ->
-                        ClientCalls.asyncBidiStreamingCall(
-                                channel.get()
-                                        .newCall(
-                                                ControllerServiceGrpc.getSessionMethod(),
-                                                CallOptions.DEFAULT),
-                                stream));
+        Context.ROOT.run(() ->
+                ClientCalls.asyncBidiStreamingCall(
+                        channel.get()
+                                .newCall(
+                                        ControllerServiceGrpc.getSessionMethod(),
+                                        CallOptions.DEFAULT),
+                        stream));
         stream.send(
                 SessionRequest.newBuilder()
                         .setRegistration(

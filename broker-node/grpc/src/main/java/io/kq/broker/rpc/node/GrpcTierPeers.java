@@ -58,19 +58,17 @@ public record GrpcTierPeers(
                         .setOffset(offset)
                         .build();
         return channels.toNode(leaderId)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                        channel,
-                                        StorageServiceGrpc.getFetchProducerSnapshotMethod(),
-                                        request,
-                                        TIMEOUT))
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.NO_LEADER,
-                                                "the partition " + partition + " has no leader")))
+                .map(channel ->
+                        UnaryCall.ask(
+                                channel,
+                                StorageServiceGrpc.getFetchProducerSnapshotMethod(),
+                                request,
+                                TIMEOUT))
+                .orElseGet(() ->
+                        CompletableFuture.failedFuture(
+                                new RejectedException(
+                                        ErrorCode.NO_LEADER,
+                                        "the partition " + partition + " has no leader")))
                 .thenApply(response -> snapshot(response, offset));
     }
 
@@ -82,11 +80,10 @@ public record GrpcTierPeers(
         return Optional.of(
                 ProducerSnapshotCodec.decode(response.getSnapshot().toByteArray())
                         .filter(snapshot -> snapshot.offset() == offset)
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.INTERNAL,
-                                                "the leader sent an invalid producer snapshot")));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.INTERNAL,
+                                        "the leader sent an invalid producer snapshot")));
     }
 
     @Override

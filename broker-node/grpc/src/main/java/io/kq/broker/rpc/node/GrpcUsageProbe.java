@@ -36,19 +36,17 @@ public final class GrpcUsageProbe implements BalancerPorts.UsageProbe {
         DescribeUsageRequest request =
                 DescribeUsageRequest.newBuilder().setIncludePartitions(withSizes).build();
         return channels.toNode(brokerId)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                        channel,
-                                        UsageServiceGrpc.getDescribeUsageMethod(),
-                                        request,
-                                        TIMEOUT))
-                .orElseGet(
-                        () ->
-                                failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.UNREACHABLE,
-                                                "broker " + brokerId + " is unreachable")))
+                .map(channel ->
+                        UnaryCall.ask(
+                                channel,
+                                UsageServiceGrpc.getDescribeUsageMethod(),
+                                request,
+                                TIMEOUT))
+                .orElseGet(() ->
+                        failedFuture(
+                                new RejectedException(
+                                        ErrorCode.UNREACHABLE,
+                                        "broker " + brokerId + " is unreachable")))
                 .thenApply(GrpcUsageProbe::usage);
     }
 
@@ -56,12 +54,11 @@ public final class GrpcUsageProbe implements BalancerPorts.UsageProbe {
         return new BrokerUsage(
                 response.getLogBytes(),
                 response.getDisksList().stream()
-                        .map(
-                                disk ->
-                                        new BrokerUsage.Disk(
-                                                disk.getTotalBytes(),
-                                                disk.getFreeBytes(),
-                                                disk.getReserveBytes()))
+                        .map(disk ->
+                                new BrokerUsage.Disk(
+                                        disk.getTotalBytes(),
+                                        disk.getFreeBytes(),
+                                        disk.getReserveBytes()))
                         .toList(),
                 response.getReplicasMax(),
                 response.getTopicsList().stream().map(GrpcUsageProbe::sizes).toList(),

@@ -66,22 +66,20 @@ public final class GrpcVoterWords implements VoterWords {
                         .setVotersVersion(voters.version())
                         .build();
         channels.toNode(nodeId)
-                .ifPresent(
-                        channel -> {
-                            var _ =
-                                    UnaryCall.ask(
-                                                    channel,
-                                                    VoterServiceGrpc.getLeaveQuorumMethod(),
-                                                    request,
-                                                    TIMEOUT)
-                                            .whenComplete(
-                                                    (answer, failure) ->
-                                                            log.info(
-                                                                    "Notified a node that it is not"
-                                                                            + " a voter node={}"
-                                                                            + " cause={}",
-                                                                    nodeId,
-                                                                    String.valueOf(failure)));
-                        });
+                .ifPresent(channel -> {
+                    var _ =
+                            UnaryCall.ask(
+                                            channel,
+                                            VoterServiceGrpc.getLeaveQuorumMethod(),
+                                            request,
+                                            TIMEOUT)
+                                    .whenComplete((answer, failure) ->
+                                            log.info(
+                                                    "Notified a node that it is not"
+                                                            + " a voter node={}"
+                                                            + " cause={}",
+                                                    nodeId,
+                                                    String.valueOf(failure)));
+                });
     }
 }

@@ -202,18 +202,15 @@ public final class ImageNodeChannels implements NodeChannels, AutoCloseable {
     public Optional<WorkAge> oldestConnect() {
         long now = clock.nanoTime();
         List<WorkAge> ages = new ArrayList<>();
-        entries.forEach(
-                (key, entry) -> {
-                    Demand unmet = entry.unmet;
-                    if (unmet != null
-                            && unmet.isCurrent(now)
-                            && lacksConnection(key.nodeId(), entry)) {
-                        ages.add(
-                                new WorkAge(
-                                        "to node " + key.nodeId(),
-                                        Duration.ofNanos(unmet.lastNanos() - unmet.firstNanos())));
-                    }
-                });
+        entries.forEach((key, entry) -> {
+            Demand unmet = entry.unmet;
+            if (unmet != null && unmet.isCurrent(now) && lacksConnection(key.nodeId(), entry)) {
+                ages.add(
+                        new WorkAge(
+                                "to node " + key.nodeId(),
+                                Duration.ofNanos(unmet.lastNanos() - unmet.firstNanos())));
+            }
+        });
         return ages.stream().reduce(WorkAge::older);
     }
 

@@ -29,11 +29,9 @@ public final class MetadataFeedService extends MetadataFeedServiceImplBase {
     public void follow(FollowRequest request, StreamObserver<FollowResponse> observer) {
         MetadataFeed served =
                 feed.get()
-                        .orElseThrow(
-                                () ->
-                                        new RejectedException(
-                                                ErrorCode.NOT_CONTROLLER,
-                                                "this node is not a voter"));
+                        .orElseThrow(() ->
+                                new RejectedException(
+                                        ErrorCode.NOT_CONTROLLER, "this node is not a voter"));
         var stream = (ServerCallStreamObserver<FollowResponse>) observer;
         FeedSubscription subscription =
                 served.follow(request.getLastIndex(), request.getLastTerm(), new Follower(stream));

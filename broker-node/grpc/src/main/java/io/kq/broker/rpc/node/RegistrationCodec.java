@@ -59,13 +59,9 @@ final class RegistrationCodec {
                 UuidBytes.parse(proto.getIncarnationId(), "incarnation_id"),
                 proto.getClusterId(),
                 endpoints(proto).stream()
-                        .map(
-                                e ->
-                                        new Endpoint(
-                                                e.getListener(),
-                                                e.getHost(),
-                                                e.getPort(),
-                                                e.getProtocol()))
+                        .map(e ->
+                                new Endpoint(
+                                        e.getListener(), e.getHost(), e.getPort(), e.getProtocol()))
                         .toList(),
                 proto.getRack(),
                 proto.getDirectoryIdsList().stream()

@@ -44,13 +44,12 @@ final class ReplicaReportCodec {
                             .setSinceMillis(outage.sinceMillis()));
         }
         report.mark()
-                .ifPresent(
-                        mark ->
-                                proto.setHistory(
-                                        ReplicaHistory.newBuilder()
-                                                .setAcceptedEpoch(mark.acceptedEpoch())
-                                                .setCompleteEpoch(mark.completeEpoch())
-                                                .setStartInferred(mark.startInferred())));
+                .ifPresent(mark ->
+                        proto.setHistory(
+                                ReplicaHistory.newBuilder()
+                                        .setAcceptedEpoch(mark.acceptedEpoch())
+                                        .setCompleteEpoch(mark.completeEpoch())
+                                        .setStartInferred(mark.startInferred())));
         report.leaderEpoch().ifPresent(proto::setLeaderEpoch);
         return proto.build();
     }

@@ -93,15 +93,14 @@ final class SessionStream implements StreamObserver<SessionRequest> {
         registration = said;
         var _ =
                 sessions.register(said)
-                        .whenComplete(
-                                (epoch, failure) -> {
-                                    if (failure != null) {
-                                        fail(failure);
-                                    } else {
-                                        sessions.reportCapacity(said.brokerId(), capacity);
-                                        registered(said.brokerId(), epoch);
-                                    }
-                                });
+                        .whenComplete((epoch, failure) -> {
+                            if (failure != null) {
+                                fail(failure);
+                            } else {
+                                sessions.reportCapacity(said.brokerId(), capacity);
+                                registered(said.brokerId(), epoch);
+                            }
+                        });
     }
 
     private void registered(int brokerId, long epoch) {
@@ -133,14 +132,13 @@ final class SessionStream implements StreamObserver<SessionRequest> {
     private void answer(int brokerId, long epoch, long appliedIndex, boolean wantsShutdown) {
         var _ =
                 sessions.heartbeat(brokerId, epoch, appliedIndex, wantsShutdown)
-                        .whenComplete(
-                                (answer, failure) -> {
-                                    if (failure != null) {
-                                        fail(failure);
-                                    } else {
-                                        send(epoch, answer);
-                                    }
-                                });
+                        .whenComplete((answer, failure) -> {
+                            if (failure != null) {
+                                fail(failure);
+                            } else {
+                                send(epoch, answer);
+                            }
+                        });
     }
 
     private void send(long epoch, HeartbeatAnswer answer) {

@@ -64,25 +64,23 @@ public final class UsageService extends UsageServiceImplBase {
                         .setReserveBytes(directory.reserveBytes());
             }
         }
-        lags.forEach(
-                (partition, lag) ->
-                        usage.addCopiesBuilder()
-                                .setTopicId(UuidBytes.of(partition.topicId()))
-                                .setPartition(partition.partition())
-                                .setLag(lag));
+        lags.forEach((partition, lag) ->
+                usage.addCopiesBuilder()
+                        .setTopicId(UuidBytes.of(partition.topicId()))
+                        .setPartition(partition.partition())
+                        .setLag(lag));
         if (request.getIncludePartitions()) {
             Map<UUID, TopicSizes.Builder> topics = new HashMap<>();
             leaderBytes
                     .get()
-                    .forEach(
-                            (partition, bytes) ->
-                                    topics.computeIfAbsent(
-                                                    partition.topicId(),
-                                                    id ->
-                                                            usage.addTopicsBuilder()
-                                                                    .setTopicId(UuidBytes.of(id)))
-                                            .addPartitions(partition.partition())
-                                            .addSizeBytes(bytes));
+                    .forEach((partition, bytes) ->
+                            topics.computeIfAbsent(
+                                            partition.topicId(),
+                                            id ->
+                                                    usage.addTopicsBuilder()
+                                                            .setTopicId(UuidBytes.of(id)))
+                                    .addPartitions(partition.partition())
+                                    .addSizeBytes(bytes));
         }
         return usage.build();
     }

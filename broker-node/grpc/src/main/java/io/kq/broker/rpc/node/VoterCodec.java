@@ -16,26 +16,24 @@ final class VoterCodec {
 
     static List<VoterRecord> toProto(List<Voter> voters) {
         return voters.stream()
-                .map(
-                        voter ->
-                                VoterRecord.newBuilder()
-                                        .setNodeId(voter.nodeId())
-                                        .setDirectoryId(UuidBytes.of(voter.directoryId()))
-                                        .setRaftAddress(voter.raftAddress().toString())
-                                        .setNodeAddress(voter.nodeAddress().toString())
-                                        .build())
+                .map(voter ->
+                        VoterRecord.newBuilder()
+                                .setNodeId(voter.nodeId())
+                                .setDirectoryId(UuidBytes.of(voter.directoryId()))
+                                .setRaftAddress(voter.raftAddress().toString())
+                                .setNodeAddress(voter.nodeAddress().toString())
+                                .build())
                 .toList();
     }
 
     static List<Voter> fromProto(List<VoterRecord> voters) {
         return voters.stream()
-                .map(
-                        voter ->
-                                new Voter(
-                                        voter.getNodeId(),
-                                        UuidBytes.parse(voter.getDirectoryId(), "directory_id"),
-                                        address(voter.getRaftAddress()),
-                                        address(voter.getNodeAddress())))
+                .map(voter ->
+                        new Voter(
+                                voter.getNodeId(),
+                                UuidBytes.parse(voter.getDirectoryId(), "directory_id"),
+                                address(voter.getRaftAddress()),
+                                address(voter.getNodeAddress())))
                 .toList();
     }
 

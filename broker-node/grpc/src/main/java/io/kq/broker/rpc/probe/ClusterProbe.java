@@ -69,11 +69,8 @@ public record ClusterProbe(
         return concat(
                 List.of(
                         probed,
-                        probed.thenCompose(
-                                done ->
-                                        ifCreated(
-                                                topic,
-                                                created -> deletionStep(cleanup, created)))));
+                        probed.thenCompose(done ->
+                                ifCreated(topic, created -> deletionStep(cleanup, created)))));
     }
 
     private ProbeCalls within(Duration timeout) {
@@ -156,11 +153,9 @@ public record ClusterProbe(
                                 .setName(name)
                                 .setTopicId(id)
                                 .build())
-                .exceptionallyCompose(
-                        failure ->
-                                RejectionCodec.fromThrowable(failure).code()
-                                                == ErrorCode.TOPIC_NOT_FOUND
-                                        ? completedFuture(null)
-                                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        RejectionCodec.fromThrowable(failure).code() == ErrorCode.TOPIC_NOT_FOUND
+                                ? completedFuture(null)
+                                : CompletableFuture.failedFuture(failure));
     }
 }

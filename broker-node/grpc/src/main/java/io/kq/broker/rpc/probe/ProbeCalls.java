@@ -39,10 +39,9 @@ record ProbeCalls(NodeChannels channels, EventLoop timers, Clock clock, long dea
                 left ->
                         UnaryCall.askNode(channels, nodeId.getAsInt(), method, request, left)
                                 .thenApply(check)
-                                .exceptionally(
-                                        failure -> {
-                                            throw named(method, failure);
-                                        }),
+                                .exceptionally(failure -> {
+                                    throw named(method, failure);
+                                }),
                 timers,
                 clock);
     }
@@ -68,20 +67,19 @@ record ProbeCalls(NodeChannels channels, EventLoop timers, Clock clock, long dea
             String name, int brokerId, int shard, Supplier<CompletableFuture<?>> action) {
         long startNanos = clock.nanoTime();
         return action.get()
-                .handle(
-                        (done, failure) ->
-                                ProbeStep.newBuilder()
-                                        .setName(name)
-                                        .setBrokerId(brokerId)
-                                        .setShard(shard)
-                                        .setDurationMs(
-                                                TimeUnit.NANOSECONDS.toMillis(
-                                                        clock.nanoTime() - startNanos))
-                                        .setError(
-                                                failure == null
-                                                        ? ""
-                                                        : RejectionCodec.fromThrowable(failure)
-                                                                .getMessage())
-                                        .build());
+                .handle((done, failure) ->
+                        ProbeStep.newBuilder()
+                                .setName(name)
+                                .setBrokerId(brokerId)
+                                .setShard(shard)
+                                .setDurationMs(
+                                        TimeUnit.NANOSECONDS.toMillis(
+                                                clock.nanoTime() - startNanos))
+                                .setError(
+                                        failure == null
+                                                ? ""
+                                                : RejectionCodec.fromThrowable(failure)
+                                                        .getMessage())
+                                .build());
     }
 }

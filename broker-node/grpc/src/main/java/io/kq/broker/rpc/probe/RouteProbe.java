@@ -178,12 +178,11 @@ final class RouteProbe {
                 .setProducerId(producer.getProducerId())
                 .setProducerEpoch(producer.getProducerEpoch());
         return write(batch)
-                .thenCompose(
-                        offset ->
-                                sendOffset(producer, offset + 1)
-                                        .thenCompose(done -> end(producer))
-                                        .thenCompose(done -> read(offset, "transactional"))
-                                        .thenCompose(done -> expectCommitted(offset + 1)));
+                .thenCompose(offset ->
+                        sendOffset(producer, offset + 1)
+                                .thenCompose(done -> end(producer))
+                                .thenCompose(done -> read(offset, "transactional"))
+                                .thenCompose(done -> expectCommitted(offset + 1)));
     }
 
     private CompletableFuture<?> sendOffset(TransactionalProducer producer, long offset) {

@@ -52,7 +52,7 @@ final class CallGuard implements ServerInterceptor {
     }
 
     @Override
-@SuppressWarnings("ReferenceEquality")
+    @SuppressWarnings("ReferenceEquality")
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         if (!believing) {

@@ -89,25 +89,24 @@ final class MultiplexService extends MultiplexServiceImplBase implements AutoClo
             calls.begin();
             var _ =
                     method.call(request)
-                            .whenComplete(
-                                    (message, failure) -> {
-                                        if (failure == null) {
-                                            response.setMessage(message);
-                                        } else {
-                                            response.setError(
-                                                    RejectionCodec.toProto(
-                                                            CallGuard.rejection(
-                                                                    failure,
-                                                                    method.descriptor()
-                                                                            .getFullMethodName())));
-                                        }
-                                        calls.end(
-                                                clock.nanoTime() - startNanos,
-                                                response.hasError()
-                                                        ? response.getError().getReason()
-                                                        : null);
-                                        send(response.build());
-                                    });
+                            .whenComplete((message, failure) -> {
+                                if (failure == null) {
+                                    response.setMessage(message);
+                                } else {
+                                    response.setError(
+                                            RejectionCodec.toProto(
+                                                    CallGuard.rejection(
+                                                            failure,
+                                                            method.descriptor()
+                                                                    .getFullMethodName())));
+                                }
+                                calls.end(
+                                        clock.nanoTime() - startNanos,
+                                        response.hasError()
+                                                ? response.getError().getReason()
+                                                : null);
+                                send(response.build());
+                            });
         }
 
         synchronized void send(MultiplexResponse response) {

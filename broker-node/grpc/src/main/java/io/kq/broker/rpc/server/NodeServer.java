@@ -99,11 +99,10 @@ public final class NodeServer implements AutoCloseable {
         Listener forNodes = new Listener("node.listener", config.node());
         try {
             config.named()
-                    .forEach(
-                            (name, address) -> {
-                                Listener one = new Listener(NamedListeners.setting(name), address);
-                                named.put(name, startForClients(name, one, loops, clock));
-                            });
+                    .forEach((name, address) -> {
+                        Listener one = new Listener(NamedListeners.setting(name), address);
+                        named.put(name, startForClients(name, one, loops, clock));
+                    });
             node =
                     start(
                             forNodes,

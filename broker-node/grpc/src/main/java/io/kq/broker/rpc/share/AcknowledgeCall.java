@@ -67,14 +67,13 @@ final class AcknowledgeCall {
             TopicIdPartition id,
             List<Acknowledgement> ranges) {
         return shares.acknowledge(member, Map.of(id, ranges))
-                .thenApply(
-                        errors -> {
-                            RejectedException error = errors.get(id);
-                            if (error != null) {
-                                throw error;
-                            }
-                            return AcknowledgeResponse.getDefaultInstance();
-                        });
+                .thenApply(errors -> {
+                    RejectedException error = errors.get(id);
+                    if (error != null) {
+                        throw error;
+                    }
+                    return AcknowledgeResponse.getDefaultInstance();
+                });
     }
 
     private static Optional<CompletableFuture<AcknowledgeResponse>> forward(

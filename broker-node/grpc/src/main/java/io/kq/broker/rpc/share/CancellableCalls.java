@@ -19,14 +19,13 @@ final class CancellableCalls {
         ServerCallStreamObserver<A> call = (ServerCallStreamObserver<A>) observer;
         call.setOnCancelHandler(() -> work.cancel(false));
         var _ =
-                work.whenComplete(
-                        (value, failure) -> {
-                            if (failure == null) {
-                                Answers.one(observer, response.apply(value));
-                            } else if (!work.isCancelled()) {
-                                observer.onError(failure);
-                            }
-                        });
+                work.whenComplete((value, failure) -> {
+                    if (failure == null) {
+                        Answers.one(observer, response.apply(value));
+                    } else if (!work.isCancelled()) {
+                        observer.onError(failure);
+                    }
+                });
     }
 
     /** As {@code thenApply}. A value that comes after a cancellation goes to {@code undo}. */
@@ -41,11 +40,10 @@ final class CancellableCalls {
                                         undo.accept(value);
                                     }
                                 })
-                        .exceptionally(
-                                failure -> {
-                                    result.completeExceptionally(failure);
-                                    return null;
-                                });
+                        .exceptionally(failure -> {
+                            result.completeExceptionally(failure);
+                            return null;
+                        });
         return result;
     }
 

@@ -52,10 +52,8 @@ final class DeadLetterMessages {
                         page.entries().stream().map(DeadLetterMessages::entryToProto).toList())
                 .setNextPageToken(
                         page.next()
-                                .map(
-                                        next ->
-                                                PageToken.after(
-                                                        next.partition() + "@" + next.offset()))
+                                .map(next ->
+                                        PageToken.after(next.partition() + "@" + next.offset()))
                                 .orElse(""))
                 .putAllEndOffsets(page.ends())
                 .build();

@@ -42,28 +42,24 @@ final class DescribeCall {
                         .filter(topic -> context.mayDescribe(Resource.topic(topic)))
                         .orElse("");
         // The first error to report is the one that says that there is no such share group.
-        return partitions.thenCompose(
-                found ->
-                        node.groups()
-                                .admin()
-                                .describe(context, groupId)
-                                .thenApply(GroupCodec::toProto)
-                                .thenApply(group -> response(group, found, deadLetterTopic)));
+        return partitions.thenCompose(found ->
+                node.groups()
+                        .admin()
+                        .describe(context, groupId)
+                        .thenApply(GroupCodec::toProto)
+                        .thenApply(group -> response(group, found, deadLetterTopic)));
     }
 
     /** The same with each partition's finished offsets. */
     static CompletableFuture<GetShareGroupResponse> withFinished(
             ShareServices node, RequestContext context, String groupId) {
         return start(node, context, groupId)
-                .thenCompose(
-                        group ->
-                                node.groups()
-                                        .share()
-                                        .offsets()
-                                        .positions(context, groupId)
-                                        .thenApply(
-                                                positions ->
-                                                        withPositions(node, group, positions)));
+                .thenCompose(group ->
+                        node.groups()
+                                .share()
+                                .offsets()
+                                .positions(context, groupId)
+                                .thenApply(positions -> withPositions(node, group, positions)));
     }
 
     private static GetShareGroupResponse withPositions(
@@ -109,9 +105,8 @@ final class DescribeCall {
                         .collect(Collectors.toSet());
         return node.shares()
                 .describe(groupId, answered)
-                .thenApply(
-                        found ->
-                                offsets.stream().map(one -> toProto(one, found, context)).toList());
+                .thenApply(found ->
+                        offsets.stream().map(one -> toProto(one, found, context)).toList());
     }
 
     private static Optional<TopicIdPartition> id(ShareOffset offset) {

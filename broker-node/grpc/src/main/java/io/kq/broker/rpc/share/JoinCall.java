@@ -65,14 +65,13 @@ final class JoinCall {
      */
     void onCancelled(boolean byClient) {
         node.timers()
-                .submit(
-                        () -> {
-                            if (!over && byClient) {
-                                // After the heartbeat in flight, which may be the one that joins.
-                                var _ = heartbeat.whenComplete((done, failure) -> leave());
-                            }
-                            over = true;
-                        });
+                .submit(() -> {
+                    if (!over && byClient) {
+                        // After the heartbeat in flight, which may be the one that joins.
+                        var _ = heartbeat.whenComplete((done, failure) -> leave());
+                    }
+                    over = true;
+                });
     }
 
     /** If this fails, the session timeout and the lock duration have the same effect. */

@@ -32,11 +32,10 @@ record LocalLeader(PlainShareFetch fetches) implements ShareLeader {
                 ReceiveResponse.newBuilder()
                         .setLockDurationMs((int) result.lockDuration().toMillis());
         result.failure()
-                .or(
-                        () ->
-                                result.partitions().isEmpty()
-                                        ? fetches.shares().stall(groupId, wanted.partitions())
-                                        : Optional.empty())
+                .or(() ->
+                        result.partitions().isEmpty()
+                                ? fetches.shares().stall(groupId, wanted.partitions())
+                                : Optional.empty())
                 .ifPresent(failure -> response.setError(RejectionCodec.toProto(failure)));
         for (AcquiredRecords acquired : result.partitions()) {
             String topic =

@@ -45,19 +45,17 @@ final class MemberExit {
                         Optional.empty(),
                         Optional.empty())
                 .thenApply(reply -> true)
-                .exceptionallyCompose(
-                        failure ->
-                                isGone(failure)
-                                        ? CompletableFuture.completedFuture(false)
-                                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        isGone(failure)
+                                ? CompletableFuture.completedFuture(false)
+                                : CompletableFuture.failedFuture(failure));
     }
 
     private static boolean isGone(Throwable failure) {
         return Retries.rejection(failure)
-                .filter(
-                        error ->
-                                error.code() == ErrorCode.UNKNOWN_MEMBER
-                                        || error.code() == ErrorCode.GROUP_NOT_FOUND)
+                .filter(error ->
+                        error.code() == ErrorCode.UNKNOWN_MEMBER
+                                || error.code() == ErrorCode.GROUP_NOT_FOUND)
                 .isPresent();
     }
 }

@@ -99,21 +99,19 @@ record PeerLeader(NodeChannels channels, int nodeId) implements ShareLeader {
                         .withMaxInboundMessageSize(MessageLimits.BATCH_MESSAGE_BYTES_MAX);
         CompletableFuture<T> result = new CompletableFuture<>();
         // This thread may be serving another client's call, whose end must not cancel this one.
-        Context.ROOT.run(
-                () -> {
-                    ClientCall<Q, A> call = channel.newCall(method, options);
-                    call.start(new Listener<>(result, mapping), new Metadata());
-                    call.request(2);
-                    call.sendMessage(request);
-                    call.halfClose();
-                    var _ =
-                            result.whenComplete(
-                                    (done, failure) -> {
-                                        if (result.isCancelled()) {
-                                            call.cancel("the member stopped waiting", null);
-                                        }
-                                    });
-                });
+        Context.ROOT.run(() -> {
+            ClientCall<Q, A> call = channel.newCall(method, options);
+            call.start(new Listener<>(result, mapping), new Metadata());
+            call.request(2);
+            call.sendMessage(request);
+            call.halfClose();
+            var _ =
+                    result.whenComplete((done, failure) -> {
+                        if (result.isCancelled()) {
+                            call.cancel("the member stopped waiting", null);
+                        }
+                    });
+        });
         return result;
     }
 

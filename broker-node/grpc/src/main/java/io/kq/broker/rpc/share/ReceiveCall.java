@@ -107,14 +107,13 @@ final class ReceiveCall {
         }
         var _ =
                 CancellableCalls.attempt(() -> look(first))
-                        .whenComplete(
-                                (round, failure) -> {
-                                    if (failure != null) {
-                                        response.completeExceptionally(failure);
-                                    } else {
-                                        onRound(round);
-                                    }
-                                });
+                        .whenComplete((round, failure) -> {
+                            if (failure != null) {
+                                response.completeExceptionally(failure);
+                            } else {
+                                onRound(round);
+                            }
+                        });
     }
 
     /**
@@ -183,21 +182,19 @@ final class ReceiveCall {
     private CompletableFuture<ReceiveResponse> acquire(
             int leaderId, Map<Integer, List<TopicIdPartition>> asked, Duration wait) {
         ShareLeader.Wanted wanted = wanted(leaderId, asked, wait);
-        return track(
-                        () ->
-                                leaders.apply(leaderId)
-                                        .acquire(wanted, request.recordsMax(), request.bytesMax()))
-                .handle(
-                        (received, failure) -> {
-                            if (failure != null) {
-                                onError(leaderId, failure);
-                                return nothing();
-                            }
-                            if (received.hasError() && received.getDeliveriesCount() == 0) {
-                                onError(leaderId, RejectionCodec.fromProto(received.getError()));
-                            }
-                            return received;
-                        });
+        return track(() ->
+                        leaders.apply(leaderId)
+                                .acquire(wanted, request.recordsMax(), request.bytesMax()))
+                .handle((received, failure) -> {
+                    if (failure != null) {
+                        onError(leaderId, failure);
+                        return nothing();
+                    }
+                    if (received.hasError() && received.getDeliveriesCount() == 0) {
+                        onError(leaderId, RejectionCodec.fromProto(received.getError()));
+                    }
+                    return received;
+                });
     }
 
     /** The first leader that has something; empty once all have nothing, or one has failed. */
@@ -211,18 +208,17 @@ final class ReceiveCall {
                     track(() -> leaders.apply(leaderId).await(wanted(leaderId, asked, wait)));
             waits.add(one);
             var _ =
-                    one.whenComplete(
-                            (available, failure) -> {
-                                if (failure != null && !one.isCancelled()) {
-                                    onError(leaderId, failure);
-                                }
-                                if (failure == null && available) {
-                                    found.complete(Optional.of(leaderId));
-                                } else if (unanswered.decrementAndGet() == 0
-                                        || (failure != null && !wait.isZero())) {
-                                    found.complete(Optional.empty());
-                                }
-                            });
+                    one.whenComplete((available, failure) -> {
+                        if (failure != null && !one.isCancelled()) {
+                            onError(leaderId, failure);
+                        }
+                        if (failure == null && available) {
+                            found.complete(Optional.of(leaderId));
+                        } else if (unanswered.decrementAndGet() == 0
+                                || (failure != null && !wait.isZero())) {
+                            found.complete(Optional.empty());
+                        }
+                    });
         }
         return found.whenComplete((leader, failure) -> waits.forEach(one -> one.cancel(false)));
     }

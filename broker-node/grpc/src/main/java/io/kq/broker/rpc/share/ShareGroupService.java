@@ -90,11 +90,10 @@ public final class ShareGroupService extends ShareGroupServiceImplBase implement
         JoinCall call = new JoinCall(node, member, topics, client);
         joins.add(call);
         client.setOnCloseHandler(() -> joins.remove(call));
-        client.setOnCancelHandler(
-                () -> {
-                    joins.remove(call);
-                    call.onCancelled(client.isCancelled() && !stopping);
-                });
+        client.setOnCancelHandler(() -> {
+            joins.remove(call);
+            call.onCancelled(client.isCancelled() && !stopping);
+        });
         call.start();
     }
 

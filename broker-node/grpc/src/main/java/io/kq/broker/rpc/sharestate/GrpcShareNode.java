@@ -46,11 +46,10 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
                 ApplyShareStateRequest.newBuilder().setPartition(statePartition);
         commands.forEach(command -> request.addCommands(ShareStateMessages.toProto(command)));
         return ask(ShareStateServiceGrpc.getApplyShareStateMethod(), request.build())
-                .thenApply(
-                        response ->
-                                response.getResultsList().stream()
-                                        .map(ShareStateMessages::result)
-                                        .toList());
+                .thenApply(response ->
+                        response.getResultsList().stream()
+                                .map(ShareStateMessages::result)
+                                .toList());
     }
 
     @Override
@@ -84,16 +83,15 @@ public record GrpcShareNode(NodeChannels channels, int nodeId) implements ShareN
             Map<TopicIdPartition, ShareStart> starts) {
         List<TopicIdPartition> order = List.copyOf(starts.keySet());
         return call.apply(SharePositionMessages.request(groupId, starts))
-                .thenApply(
-                        response -> {
-                            Map<TopicIdPartition, ShareDescription> found = new HashMap<>();
-                            for (int i = 0; i < order.size(); i++) {
-                                found.put(
-                                        order.get(i),
-                                        ShareStateMessages.description(response.getPartitions(i)));
-                            }
-                            return found;
-                        });
+                .thenApply(response -> {
+                    Map<TopicIdPartition, ShareDescription> found = new HashMap<>();
+                    for (int i = 0; i < order.size(); i++) {
+                        found.put(
+                                order.get(i),
+                                ShareStateMessages.description(response.getPartitions(i)));
+                    }
+                    return found;
+                });
     }
 
     @Override

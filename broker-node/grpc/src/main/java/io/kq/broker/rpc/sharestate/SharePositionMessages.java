@@ -19,15 +19,14 @@ final class SharePositionMessages {
     static DescribeSharePartitionsRequest request(
             String groupId, Map<TopicIdPartition, ShareStart> starts) {
         var request = DescribeSharePartitionsRequest.newBuilder().setGroupId(groupId);
-        starts.forEach(
-                (id, start) ->
-                        request.addPartitionsBuilder()
-                                .setTopicId(UuidBytes.of(id.topicId()))
-                                .setPartition(id.partition())
-                                .setStateEpoch(start.stateEpoch())
-                                .setInitialOffset(start.offset())
-                                .setLeaderEpoch(start.leaderEpoch())
-                                .addAllFinished(start.finished().deltas()));
+        starts.forEach((id, start) ->
+                request.addPartitionsBuilder()
+                        .setTopicId(UuidBytes.of(id.topicId()))
+                        .setPartition(id.partition())
+                        .setStateEpoch(start.stateEpoch())
+                        .setInitialOffset(start.offset())
+                        .setLeaderEpoch(start.leaderEpoch())
+                        .addAllFinished(start.finished().deltas()));
         return request.build();
     }
 
@@ -49,13 +48,12 @@ final class SharePositionMessages {
 
     static ReadSharePositionsResponse response(Map<TopicIdPartition, SharePosition> positions) {
         var response = ReadSharePositionsResponse.newBuilder();
-        positions.forEach(
-                (id, position) ->
-                        response.addPartitionsBuilder()
-                                .setTopicId(UuidBytes.of(id.topicId()))
-                                .setPartition(id.partition())
-                                .setStartOffset(position.startOffset())
-                                .addAllFinished(position.finished().deltas()));
+        positions.forEach((id, position) ->
+                response.addPartitionsBuilder()
+                        .setTopicId(UuidBytes.of(id.topicId()))
+                        .setPartition(id.partition())
+                        .setStartOffset(position.startOffset())
+                        .addAllFinished(position.finished().deltas()));
         return response.build();
     }
 

@@ -89,12 +89,11 @@ final class ShareStateMessages {
                 proto.getLeaderEpoch(),
                 proto.getMemberId(),
                 proto.getRangesList().stream()
-                        .map(
-                                one ->
-                                        new AcquiredRange(
-                                                one.getFirstOffset(),
-                                                one.getLastOffset(),
-                                                one.getDeliveryCount()))
+                        .map(one ->
+                                new AcquiredRange(
+                                        one.getFirstOffset(),
+                                        one.getLastOffset(),
+                                        one.getDeliveryCount()))
                         .toList());
     }
 

@@ -81,16 +81,15 @@ public final class ShareStateService extends ShareStateServiceImplBase {
                     call) {
         Map<TopicIdPartition, ShareStart> starts = SharePositionMessages.starts(request);
         return call.apply(request.getGroupId(), starts)
-                .thenApply(
-                        found -> {
-                            DescribeSharePartitionsResponse.Builder response =
-                                    DescribeSharePartitionsResponse.newBuilder();
-                            for (TopicIdPartition id : starts.keySet()) {
-                                response.addPartitions(
-                                        ShareStateMessages.toProto(requireNonNull(found.get(id))));
-                            }
-                            return response.build();
-                        });
+                .thenApply(found -> {
+                    DescribeSharePartitionsResponse.Builder response =
+                            DescribeSharePartitionsResponse.newBuilder();
+                    for (TopicIdPartition id : starts.keySet()) {
+                        response.addPartitions(
+                                ShareStateMessages.toProto(requireNonNull(found.get(id))));
+                    }
+                    return response.build();
+                });
     }
 
     @Override

@@ -42,29 +42,26 @@ public final class DiskSurvey {
         Map<Integer, CompletableFuture<DescribeStorageResponse>> asked = new LinkedHashMap<>();
         brokers.forEach(id -> asked.put(id, ask(id)));
         return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
-                .thenApply(
-                        all -> {
-                            Map<Integer, DescribeStorageResponse> answers = new LinkedHashMap<>();
-                            asked.forEach((id, answer) -> answers.put(id, answer.join()));
-                            return answers;
-                        });
+                .thenApply(all -> {
+                    Map<Integer, DescribeStorageResponse> answers = new LinkedHashMap<>();
+                    asked.forEach((id, answer) -> answers.put(id, answer.join()));
+                    return answers;
+                });
     }
 
     /** The quorum with those of its voters up that answer this node now; nobody knows their lag. */
     public CompletableFuture<Quorum> reached(Quorum quorum) {
         return ask(quorum.getVotersList().stream().map(Voter::getId).toList())
-                .thenApply(
-                        answers -> {
-                            Quorum.Builder reached = quorum.toBuilder();
-                            for (Voter.Builder voter : reached.getVotersBuilderList()) {
-                                voter.setUp(
-                                                answers.getOrDefault(voter.getId(), UNKNOWN)
-                                                                .getUsedBytes()
-                                                        >= 0)
-                                        .setLag(-1);
-                            }
-                            return reached.build();
-                        });
+                .thenApply(answers -> {
+                    Quorum.Builder reached = quorum.toBuilder();
+                    for (Voter.Builder voter : reached.getVotersBuilderList()) {
+                        voter.setUp(
+                                        answers.getOrDefault(voter.getId(), UNKNOWN).getUsedBytes()
+                                                >= 0)
+                                .setLag(-1);
+                    }
+                    return reached.build();
+                });
     }
 
     private CompletableFuture<DescribeStorageResponse> ask(int brokerId) {
@@ -72,15 +69,13 @@ public final class DiskSurvey {
             return CompletableFuture.completedFuture(DiskUseCodec.toProto(own.directories()));
         }
         return channels.toNode(brokerId)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                                channel,
-                                                StorageServiceGrpc.getDescribeStorageMethod(),
-                                                DescribeStorageRequest.getDefaultInstance(),
-                                                TIMEOUT)
-                                        .exceptionally(
-                                                Bugs.orElse("Failed to ask a node", UNKNOWN)))
+                .map(channel ->
+                        UnaryCall.ask(
+                                        channel,
+                                        StorageServiceGrpc.getDescribeStorageMethod(),
+                                        DescribeStorageRequest.getDefaultInstance(),
+                                        TIMEOUT)
+                                .exceptionally(Bugs.orElse("Failed to ask a node", UNKNOWN)))
                 .orElseGet(() -> CompletableFuture.completedFuture(UNKNOWN));
     }
 }

@@ -73,15 +73,14 @@ public final class HealthSurvey {
 
     private CompletableFuture<Assessment> assess(Predicate<String> topicVisible, long untilNanos) {
         return assessOnce(topicVisible)
-                .thenCompose(
-                        assessment -> {
-                            if (!isSettling(assessment) || clock.nanoTime() - untilNanos >= 0) {
-                                return CompletableFuture.completedFuture(assessment);
-                            }
-                            CompletableFuture<Void> pause = new CompletableFuture<>();
-                            timers.schedule(SETTLE_PAUSE, () -> pause.complete(null));
-                            return pause.thenCompose(over -> assess(topicVisible, untilNanos));
-                        });
+                .thenCompose(assessment -> {
+                    if (!isSettling(assessment) || clock.nanoTime() - untilNanos >= 0) {
+                        return CompletableFuture.completedFuture(assessment);
+                    }
+                    CompletableFuture<Void> pause = new CompletableFuture<>();
+                    timers.schedule(SETTLE_PAUSE, () -> pause.complete(null));
+                    return pause.thenCompose(over -> assess(topicVisible, untilNanos));
+                });
     }
 
     /** The wait is per episode, not per call, so a lasting fault does not slow every caller. */
@@ -118,12 +117,10 @@ public final class HealthSurvey {
         Map<Integer, NodeReport> reports = new TreeMap<>();
         Set<Integer> unresponsive = new TreeSet<>();
         reports.put(local.nodeId(), local.report());
-        answered.forEach(
-                (id, answer) ->
-                        answer.join()
-                                .ifPresentOrElse(
-                                        report -> reports.put(id, report),
-                                        () -> unresponsive.add(id)));
+        answered.forEach((id, answer) ->
+                answer.join()
+                        .ifPresentOrElse(
+                                report -> reports.put(id, report), () -> unresponsive.add(id)));
         return new HealthFacts(
                 local.nodeId(),
                 local.census().take(),
@@ -141,11 +138,10 @@ public final class HealthSurvey {
                         DescribeNodeRequest.getDefaultInstance(),
                         TIMEOUT)
                 .thenApply(answer -> NodeReportCodec.fromProto(id, answer))
-                .exceptionallyCompose(
-                        failure ->
-                                Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                                        ? askOlderVersion(id, channel)
-                                        : CompletableFuture.failedFuture(failure))
+                .exceptionallyCompose(failure ->
+                        Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+                                ? askOlderVersion(id, channel)
+                                : CompletableFuture.failedFuture(failure))
                 .handle((report, failure) -> Optional.ofNullable(report));
     }
 

@@ -59,13 +59,12 @@ final class NodeReportCodec {
         }
         details.stalledMoves().forEach(move -> proto.addStalledMoves(toProto(move)));
         details.unreachable()
-                .forEach(
-                        (node, cause) -> {
-                            switch (cause) {
-                                case NODE_PORT -> proto.addNodesWithUnreachablePort(node);
-                                case METADATA -> proto.addNodesWithoutMetadata(node);
-                            }
-                        });
+                .forEach((node, cause) -> {
+                    switch (cause) {
+                        case NODE_PORT -> proto.addNodesWithUnreachablePort(node);
+                        case METADATA -> proto.addNodesWithoutMetadata(node);
+                    }
+                });
         report.stores().forEach((store, usage) -> proto.addStores(toProto(store, usage)));
         report.queueProblems().forEach(problem -> QueueProblemCodec.addTo(proto, problem));
         for (Finding finding : report.findings()) {
@@ -111,10 +110,9 @@ final class NodeReportCodec {
                                 proto.getBrokenCodecsMap(),
                                 proto.getOpeningLogCount(),
                                 proto.getHaltedReplicasList().stream()
-                                        .map(
-                                                one ->
-                                                        new TopicPartition(
-                                                                one.getTopic(), one.getPartition()))
+                                        .map(one ->
+                                                new TopicPartition(
+                                                        one.getTopic(), one.getPartition()))
                                         .toList(),
                                 proto.getStalledMovesList().stream()
                                         .map(NodeReportCodec::stalledMove)
@@ -131,20 +129,18 @@ final class NodeReportCodec {
         return Stream.of(FindingKind.values())
                 .filter(kind -> kind.code().equals(proto.getCode()))
                 .findFirst()
-                .or(
-                        () ->
-                                proto.getNote()
-                                        ? Optional.empty()
-                                        : Optional.of(FindingKind.NEWER_NODE_PROBLEM))
+                .or(() ->
+                        proto.getNote()
+                                ? Optional.empty()
+                                : Optional.of(FindingKind.NEWER_NODE_PROBLEM))
                 .stream()
-                .map(
-                        kind ->
-                                new Finding(
-                                        kind,
-                                        proto.getCount(),
-                                        proto.getProblem(),
-                                        proto.getImpact(),
-                                        proto.getNextStepsList()));
+                .map(kind ->
+                        new Finding(
+                                kind,
+                                proto.getCount(),
+                                proto.getProblem(),
+                                proto.getImpact(),
+                                proto.getNextStepsList()));
     }
 
     private static Map<Integer, Unreachable> unreachable(DescribeNodeResponse proto) {
@@ -197,14 +193,13 @@ final class NodeReportCodec {
 
     private static List<Directory> directories(List<DataDirectory> all, List<String> withoutIndex) {
         return all.stream()
-                .map(
-                        one ->
-                                new Directory(
-                                        one.getPath(),
-                                        state(one.getState()),
-                                        one.getProblem(),
-                                        one.getQuarantinedCount(),
-                                        withoutIndex.contains(one.getPath())))
+                .map(one ->
+                        new Directory(
+                                one.getPath(),
+                                state(one.getState()),
+                                one.getProblem(),
+                                one.getQuarantinedCount(),
+                                withoutIndex.contains(one.getPath())))
                 .toList();
     }
 
@@ -226,13 +221,12 @@ final class NodeReportCodec {
                 quorum.getLeaderId(),
                 quorum.getTerm(),
                 quorum.getVotersList().stream()
-                        .map(
-                                voter ->
-                                        new RaftView.Member(
-                                                voter.getId(),
-                                                UUID.fromString(voter.getDirectoryId()),
-                                                voter.getUp(),
-                                                voter.getLag()))
+                        .map(voter ->
+                                new RaftView.Member(
+                                        voter.getId(),
+                                        UUID.fromString(voter.getDirectoryId()),
+                                        voter.getUp(),
+                                        voter.getLag()))
                         .toList());
     }
 }

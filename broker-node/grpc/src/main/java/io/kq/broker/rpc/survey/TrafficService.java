@@ -71,12 +71,9 @@ public final class TrafficService extends TrafficServiceImplBase {
         List<CompletableFuture<List<NodeTraffic>>> asked =
                 image.brokers().keySet().stream().filter(image::isUp).map(this::ask).toList();
         return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new))
-                .thenApply(
-                        done ->
-                                TrafficLimit.fit(
-                                        asked.stream()
-                                                .flatMap(one -> one.join().stream())
-                                                .toList()));
+                .thenApply(done ->
+                        TrafficLimit.fit(
+                                asked.stream().flatMap(one -> one.join().stream()).toList()));
     }
 
     private CompletableFuture<List<NodeTraffic>> ask(int id) {
@@ -84,16 +81,14 @@ public final class TrafficService extends TrafficServiceImplBase {
             return CompletableFuture.completedFuture(List.of(own()));
         }
         return channels.toNode(id)
-                .map(
-                        channel ->
-                                UnaryCall.ask(
-                                                channel,
-                                                TrafficServiceGrpc.getGetTrafficMethod(),
-                                                OF_ONE,
-                                                TIMEOUT)
-                                        .thenApply(GetTrafficResponse::getNodesList)
-                                        .exceptionally(
-                                                Bugs.orElse("Failed to ask a node", List.of())))
+                .map(channel ->
+                        UnaryCall.ask(
+                                        channel,
+                                        TrafficServiceGrpc.getGetTrafficMethod(),
+                                        OF_ONE,
+                                        TIMEOUT)
+                                .thenApply(GetTrafficResponse::getNodesList)
+                                .exceptionally(Bugs.orElse("Failed to ask a node", List.of())))
                 .orElseGet(() -> CompletableFuture.completedFuture(List.of()));
     }
 
@@ -101,13 +96,12 @@ public final class TrafficService extends TrafficServiceImplBase {
         traffic.forgetTopicsBut(metadata.image().topics().keySet());
         List<TopicTraffic> topics = new ArrayList<>();
         traffic.topics()
-                .forEach(
-                        (name, its) ->
-                                topics.add(
-                                        TopicTraffic.newBuilder()
-                                                .setTopic(name)
-                                                .setTraffic(proto(its))
-                                                .build()));
+                .forEach((name, its) ->
+                        topics.add(
+                                TopicTraffic.newBuilder()
+                                        .setTopic(name)
+                                        .setTraffic(proto(its))
+                                        .build()));
         topics.sort(Comparator.comparingLong(TrafficService::bytes).reversed());
         return NodeTraffic.newBuilder()
                 .setNodeId(nodeId)

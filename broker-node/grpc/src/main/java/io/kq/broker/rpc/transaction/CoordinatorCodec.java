@@ -123,15 +123,14 @@ final class CoordinatorCodec {
                         .setInstanceId(offsets.member().instanceId())
                         .setGeneration(offsets.generation());
         offsets.commits()
-                .forEach(
-                        (partition, commit) ->
-                                proto.addOffsetsBuilder()
-                                        .setTopicId(UuidBytes.of(partition.topicId()))
-                                        .setPartition(partition.partition())
-                                        .setOffset(commit.offset())
-                                        .setLeaderEpoch(commit.leaderEpoch())
-                                        .setMetadata(commit.metadata())
-                                        .setAuthor(commit.author().text()));
+                .forEach((partition, commit) ->
+                        proto.addOffsetsBuilder()
+                                .setTopicId(UuidBytes.of(partition.topicId()))
+                                .setPartition(partition.partition())
+                                .setOffset(commit.offset())
+                                .setLeaderEpoch(commit.leaderEpoch())
+                                .setMetadata(commit.metadata())
+                                .setAuthor(commit.author().text()));
         return proto.build();
     }
 

@@ -74,12 +74,10 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
         ReadTransactionRequest request =
                 ReadTransactionRequest.newBuilder().setTransactionalId(id).build();
         return send(target, TransactionCoordinatorServiceGrpc.getReadTransactionMethod(), request)
-                .thenApply(
-                        response ->
-                                response.hasTransaction()
-                                        ? Optional.of(
-                                                CoordinatorCodec.decode(response.getTransaction()))
-                                        : Optional.empty());
+                .thenApply(response ->
+                        response.hasTransaction()
+                                ? Optional.of(CoordinatorCodec.decode(response.getTransaction()))
+                                : Optional.empty());
     }
 
     @Override
@@ -87,11 +85,10 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
         ScanTransactionsRequest request =
                 ScanTransactionsRequest.newBuilder().setShard(shard).setAfterId(afterId).build();
         return send(target, TransactionCoordinatorServiceGrpc.getScanTransactionsMethod(), request)
-                .thenApply(
-                        response ->
-                                response.getTransactionsList().stream()
-                                        .map(CoordinatorCodec::decode)
-                                        .toList());
+                .thenApply(response ->
+                        response.getTransactionsList().stream()
+                                .map(CoordinatorCodec::decode)
+                                .toList());
     }
 
     @Override
@@ -106,13 +103,10 @@ public final class GrpcRemoteTransactions implements RemoteTransactions {
 
     private static GroupError groupError(String name) {
         return KnownValues.find(GroupError.class, name)
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.FAILED_PRECONDITION,
-                                        "The group coordinator rejected the offsets with "
-                                                + name
-                                                + "."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.FAILED_PRECONDITION,
+                                "The group coordinator rejected the offsets with " + name + "."));
     }
 
     @Override

@@ -65,11 +65,10 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
 
     private CompletableFuture<DecideTransactionResponse> decide(DecideTransactionRequest request) {
         return route(request)
-                .thenApply(
-                        status ->
-                                DecideTransactionResponse.newBuilder()
-                                        .setStatus(TransactionCodec.encode(status))
-                                        .build());
+                .thenApply(status ->
+                        DecideTransactionResponse.newBuilder()
+                                .setStatus(TransactionCodec.encode(status))
+                                .build());
     }
 
     private CompletableFuture<TransactionStatus> route(DecideTransactionRequest proto) {
@@ -88,9 +87,8 @@ public final class TransactionCoordinatorService extends TransactionCoordinatorS
                 () -> router.describe(context, request.getTransactionalId()),
                 found -> {
                     ReadTransactionResponse.Builder response = ReadTransactionResponse.newBuilder();
-                    found.ifPresent(
-                            transaction ->
-                                    response.setTransaction(CoordinatorCodec.encode(transaction)));
+                    found.ifPresent(transaction ->
+                            response.setTransaction(CoordinatorCodec.encode(transaction)));
                     return response.build();
                 });
     }

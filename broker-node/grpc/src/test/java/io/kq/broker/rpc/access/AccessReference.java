@@ -29,13 +29,12 @@ public final class AccessReference {
     public static Map<String, List<Right>> rights() {
         Map<String, List<Right>> rights = new TreeMap<>();
         AccessTable.rows()
-                .forEach(
-                        (method, rule) ->
-                                rights.put(
-                                        method,
-                                        rule.operation().permissions().stream()
-                                                .map(AccessReference::toRight)
-                                                .toList()));
+                .forEach((method, rule) ->
+                        rights.put(
+                                method,
+                                rule.operation().permissions().stream()
+                                        .map(AccessReference::toRight)
+                                        .toList()));
         return rights;
     }
 
@@ -65,17 +64,14 @@ public final class AccessReference {
                         |---|---|---|
                         """);
         AccessTable.rows()
-                .forEach(
-                        (method, rule) ->
-                                page.append(
-                                        String.format(
-                                                Locale.ROOT,
-                                                "| `%s` | %s | %s |\n",
-                                                method.replace("kq.v1.", ""),
-                                                column(rule, AccessReference::right),
-                                                column(
-                                                        rule,
-                                                        permission -> outcome(rule, permission)))));
+                .forEach((method, rule) ->
+                        page.append(
+                                String.format(
+                                        Locale.ROOT,
+                                        "| `%s` | %s | %s |\n",
+                                        method.replace("kq.v1.", ""),
+                                        column(rule, AccessReference::right),
+                                        column(rule, permission -> outcome(rule, permission)))));
         return page.toString();
     }
 

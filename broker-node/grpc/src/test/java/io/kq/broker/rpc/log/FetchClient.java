@@ -140,11 +140,10 @@ final class FetchClient implements AutoCloseable {
     /** Bytes of data received so far, as the credit counts them. */
     long dataBytes() {
         return data.stream()
-                .mapToLong(
-                        d ->
-                                d.hasPacked()
-                                        ? d.getPacked().size()
-                                        : d.hasPlain() ? d.getPlain().getSerializedSize() : 0)
+                .mapToLong(d ->
+                        d.hasPacked()
+                                ? d.getPacked().size()
+                                : d.hasPlain() ? d.getPlain().getSerializedSize() : 0)
                 .sum();
     }
 
@@ -160,10 +159,8 @@ final class FetchClient implements AutoCloseable {
                 "an error of " + subscription,
                 () ->
                         data.stream()
-                                .anyMatch(
-                                        d ->
-                                                d.getSubscriptionId() == subscription
-                                                        && d.hasError()));
+                                .anyMatch(d ->
+                                        d.getSubscriptionId() == subscription && d.hasError()));
         return data.stream()
                 .filter(d -> d.getSubscriptionId() == subscription && d.hasError())
                 .findFirst()

@@ -371,12 +371,11 @@ class FetchIT {
         assertThat(client.awaitValues(3, 2)).containsExactly("d", "e");
         for (int id : List.of(4, 5, 7)) {
             assertThat(client.awaitError(id).getError())
-                    .satisfies(
-                            error -> {
-                                assertThat(error.getReason()).isEqualTo("OFFSET_OUT_OF_RANGE");
-                                assertThat(error.getMetadataMap())
-                                        .containsEntry("diverged_at", id == 7 ? "5" : "3");
-                            });
+                    .satisfies(error -> {
+                        assertThat(error.getReason()).isEqualTo("OFFSET_OUT_OF_RANGE");
+                        assertThat(error.getMetadataMap())
+                                .containsEntry("diverged_at", id == 7 ? "5" : "3");
+                    });
         }
         produce(0, "f");
         assertThat(client.awaitValues(6, 1)).containsExactly("f");

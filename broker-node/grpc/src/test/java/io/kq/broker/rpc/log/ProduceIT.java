@@ -159,13 +159,10 @@ class ProduceIT {
         client.flush();
         client.await(last);
         assertThat(client.results)
-                .map(
-                        r ->
-                                r.getCorrelationId()
-                                        + " "
-                                        + (r.hasError()
-                                                ? r.getError().getReason()
-                                                : r.getBaseOffset()))
+                .map(r ->
+                        r.getCorrelationId()
+                                + " "
+                                + (r.hasError() ? r.getError().getReason() : r.getBaseOffset()))
                 .isEqualTo(expected);
         assertThat(log(id, 0).logEndOffset()).isEqualTo(offset);
         assertThat(node.service.traffic().producedBatches()).isEqualTo(offset);

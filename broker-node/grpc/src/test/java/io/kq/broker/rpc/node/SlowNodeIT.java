@@ -48,11 +48,10 @@ class SlowNodeIT {
 
     private static <T> void respondLate(StreamObserver<T> caller, T response) {
         CompletableFuture.delayedExecutor(RESPONSE_TIME.toMillis(), TimeUnit.MILLISECONDS)
-                .execute(
-                        () -> {
-                            caller.onNext(response);
-                            caller.onCompleted();
-                        });
+                .execute(() -> {
+                    caller.onNext(response);
+                    caller.onCompleted();
+                });
     }
 
     private static final class SlowIdentity extends BirthServiceImplBase {

@@ -139,10 +139,9 @@ final class ScriptedLeader implements AutoCloseable, NodeChannels {
                 "acknowledges " + endOffset,
                 () ->
                         acknowledged.stream()
-                                .anyMatch(
-                                        a ->
-                                                a.getSubscriptionId() == id
-                                                        && a.getEndOffset() == endOffset));
+                                .anyMatch(a ->
+                                        a.getSubscriptionId() == id
+                                                && a.getEndOffset() == endOffset));
     }
 
     boolean isAsked() {

@@ -172,14 +172,13 @@ class HealthSurveyTest {
                 new NodeReport(
                         1,
                         Arrays.stream(DiskHealth.values())
-                                .map(
-                                        state ->
-                                                new NodeReport.Directory(
-                                                        "/" + state,
-                                                        state,
-                                                        "why",
-                                                        2,
-                                                        state == DiskHealth.WRITABLE))
+                                .map(state ->
+                                        new NodeReport.Directory(
+                                                "/" + state,
+                                                state,
+                                                "why",
+                                                2,
+                                                state == DiskHealth.WRITABLE))
                                 .toList(),
                         Optional.of(
                                 new NodeReport.Details(

@@ -100,10 +100,9 @@ final class AdminRequests {
     /** Throws the error of {@link #overLimit}. */
     static void requireWithinLimit(long count, String items) {
         overLimit(count, items)
-                .ifPresent(
-                        error -> {
-                            throw error;
-                        });
+                .ifPresent(error -> {
+                    throw error;
+                });
     }
 
     /**

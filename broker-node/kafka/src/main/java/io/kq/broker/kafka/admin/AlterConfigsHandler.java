@@ -37,24 +37,22 @@ final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequestData> {
     public CompletionStage<Reply> handle(KafkaRequest<AlterConfigsRequestData> request) {
         List<Alteration> requested =
                 request.body().resources().stream()
-                        .map(
-                                resource ->
-                                        new Alteration(
-                                                resource.resourceType(),
-                                                resource.resourceName(),
-                                                () -> edits(resource),
-                                                true))
+                        .map(resource ->
+                                new Alteration(
+                                        resource.resourceType(),
+                                        resource.resourceName(),
+                                        () -> edits(resource),
+                                        true))
                         .toList();
         return alterations
                 .apply(request, requested, request.body().validateOnly())
-                .thenApply(
-                        results ->
-                                Reply.of(
-                                        new AlterConfigsResponseData()
-                                                .setResponses(
-                                                        results.stream()
-                                                                .map(AlterConfigsHandler::response)
-                                                                .toList())));
+                .thenApply(results ->
+                        Reply.of(
+                                new AlterConfigsResponseData()
+                                        .setResponses(
+                                                results.stream()
+                                                        .map(AlterConfigsHandler::response)
+                                                        .toList())));
     }
 
     private static List<ConfigEdit> edits(AlterConfigsResource resource) {

@@ -64,9 +64,8 @@ final class AlterPartitionReassignmentsHandler
         RequestContext context = AdminRequests.context(request, body.timeoutMs());
         return admin.partitions()
                 .reassignEach(context, reassignments, !body.allowReplicationFactorChange())
-                .thenCompose(
-                        outcomes ->
-                                AdminRequests.propagated(admin.propagation(), context, outcomes))
+                .thenCompose(outcomes ->
+                        AdminRequests.propagated(admin.propagation(), context, outcomes))
                 .thenApply(outcomes -> Reply.of(response(body, outcomes.iterator())));
     }
 

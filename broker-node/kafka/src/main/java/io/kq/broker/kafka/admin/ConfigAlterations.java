@@ -51,18 +51,14 @@ final class ConfigAlterations {
         List<Item<Alteration>> items =
                 AdminRequests.distinct(alterations, one -> one.type() + ":" + one.name());
         return AdminRequests.each(items, item -> alter(context, item.unique(), validateOnly))
-                .thenCompose(
-                        outcomes ->
-                                validateOnly
-                                        ? completedFuture(outcomes)
-                                        : AdminRequests.propagated(
-                                                admin.propagation(), context, outcomes))
-                .thenApply(
-                        outcomes ->
-                                IntStream.range(0, items.size())
-                                        .mapToObj(
-                                                i -> result(items.get(i).value(), outcomes.get(i)))
-                                        .toList());
+                .thenCompose(outcomes ->
+                        validateOnly
+                                ? completedFuture(outcomes)
+                                : AdminRequests.propagated(admin.propagation(), context, outcomes))
+                .thenApply(outcomes ->
+                        IntStream.range(0, items.size())
+                                .mapToObj(i -> result(items.get(i).value(), outcomes.get(i)))
+                                .toList());
     }
 
     private static Result result(Alteration alteration, Outcome<?> outcome) {
@@ -84,17 +80,16 @@ final class ConfigAlterations {
                     case BROKER ->
                             withoutUnchangedReadOnly(context, resource, brokers.toKq(requested));
                 };
-        return effective.thenCompose(
-                edits ->
-                        admin.configs()
-                                .alter(
-                                        context,
-                                        admin.changes().newRequestId(),
-                                        resource,
-                                        alteration.replace()
-                                                ? ConfigAdmin.replacement(resource.type(), edits)
-                                                : edits,
-                                        validateOnly));
+        return effective.thenCompose(edits ->
+                admin.configs()
+                        .alter(
+                                context,
+                                admin.changes().newRequestId(),
+                                resource,
+                                alteration.replace()
+                                        ? ConfigAdmin.replacement(resource.type(), edits)
+                                        : edits,
+                                validateOnly));
     }
 
     /**
@@ -103,10 +98,9 @@ final class ConfigAlterations {
      */
     private static List<ConfigEdit> withoutUnknownDeletions(List<ConfigEdit> edits) {
         return edits.stream()
-                .filter(
-                        edit ->
-                                edit.kind() != ConfigEdit.Kind.DELETE
-                                        || TopicConfig.of(edit.name()).isPresent())
+                .filter(edit ->
+                        edit.kind() != ConfigEdit.Kind.DELETE
+                                || TopicConfig.of(edit.name()).isPresent())
                 .toList();
     }
 
@@ -118,17 +112,14 @@ final class ConfigAlterations {
         }
         return admin.configs()
                 .describe(context, broker)
-                .thenApply(
-                        entries -> {
-                            Set<ConfigEdit> unchanged =
-                                    brokers.complete(broker, entries).stream()
-                                            .filter(ConfigEntry::readOnly)
-                                            .map(this::restatement)
-                                            .collect(Collectors.toSet());
-                            return edits.stream()
-                                    .filter(edit -> !unchanged.contains(edit))
-                                    .toList();
-                        });
+                .thenApply(entries -> {
+                    Set<ConfigEdit> unchanged =
+                            brokers.complete(broker, entries).stream()
+                                    .filter(ConfigEntry::readOnly)
+                                    .map(this::restatement)
+                                    .collect(Collectors.toSet());
+                    return edits.stream().filter(edit -> !unchanged.contains(edit)).toList();
+                });
     }
 
     private ConfigEdit restatement(ConfigEntry entry) {

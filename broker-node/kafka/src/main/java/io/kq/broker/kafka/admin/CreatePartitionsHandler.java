@@ -64,17 +64,11 @@ final class CreatePartitionsHandler implements ApiHandler<CreatePartitionsReques
                                         context,
                                         translate(item.unique(), body.validateOnly()),
                                         budget))
-                .thenCompose(
-                        outcomes ->
-                                body.validateOnly()
-                                        ? completedFuture(outcomes)
-                                        : served(context, outcomes))
-                .thenApply(
-                        outcomes ->
-                                AdminRequests.mutationReply(
-                                        context,
-                                        outcomes,
-                                        response(items, outcomes)::setThrottleTimeMs));
+                .thenCompose(outcomes ->
+                        body.validateOnly() ? completedFuture(outcomes) : served(context, outcomes))
+                .thenApply(outcomes ->
+                        AdminRequests.mutationReply(
+                                context, outcomes, response(items, outcomes)::setThrottleTimeMs));
     }
 
     /** Keeps only the name: the partitions planned by a dry run count towards no limit. */

@@ -72,40 +72,35 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData> {
                                         valid,
                                         TopicCreator.TOPICS_MAX,
                                         batch -> create(context, batch)))
-                .thenApply(
-                        outcomes -> {
-                            CreateTopicsResponseData response = new CreateTopicsResponseData();
-                            for (int i = 0; i < items.size(); i++) {
-                                response.topics()
-                                        .add(
-                                                result(context, operations.get(i), outcomes.get(i))
-                                                        .setName(items.get(i).value().name()));
-                            }
-                            return AdminRequests.mutationReply(
-                                    context, outcomes, response::setThrottleTimeMs);
-                        });
+                .thenApply(outcomes -> {
+                    CreateTopicsResponseData response = new CreateTopicsResponseData();
+                    for (int i = 0; i < items.size(); i++) {
+                        response.topics()
+                                .add(
+                                        result(context, operations.get(i), outcomes.get(i))
+                                                .setName(items.get(i).value().name()));
+                    }
+                    return AdminRequests.mutationReply(
+                            context, outcomes, response::setThrottleTimeMs);
+                });
     }
 
     private CompletableFuture<List<Outcome<CreationSummary>>> create(
             RequestContext context, List<Outcome<CreateTopic>> batch) {
         List<TopicCreator.Request> requests =
                 batch.stream()
-                        .map(
-                                operation ->
-                                        new TopicCreator.Request(
-                                                admin.changes().newRequestId(), operation.value()))
+                        .map(operation ->
+                                new TopicCreator.Request(
+                                        admin.changes().newRequestId(), operation.value()))
                         .toList();
         return Outcome.capture(() -> admin.creator().createAll(context, requests))
-                .thenApply(
-                        whole ->
-                                whole.error()
-                                        .map(
-                                                error ->
-                                                        Collections.nCopies(
-                                                                batch.size(),
-                                                                Outcome.<CreationSummary>failed(
-                                                                        error)))
-                                        .orElseGet(() -> whole.value().reply()))
+                .thenApply(whole ->
+                        whole.error()
+                                .map(error ->
+                                        Collections.nCopies(
+                                                batch.size(),
+                                                Outcome.<CreationSummary>failed(error)))
+                                .orElseGet(() -> whole.value().reply()))
                 .thenCompose(outcomes -> served(context, requests, outcomes));
     }
 
@@ -115,10 +110,9 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData> {
             List<Outcome<CreationSummary>> outcomes) {
         List<String> created =
                 IntStream.range(0, requests.size())
-                        .filter(
-                                i ->
-                                        outcomes.get(i).error().isEmpty()
-                                                && outcomes.get(i).value().created())
+                        .filter(i ->
+                                outcomes.get(i).error().isEmpty()
+                                        && outcomes.get(i).value().created())
                         .mapToObj(i -> requests.get(i).operation().name())
                         .toList();
         return created.isEmpty()
@@ -217,13 +211,11 @@ final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequestData> {
         return result.setConfigs(
                 configs.get().stream()
                         .filter(ConfigCodes::isListedForTopic)
-                        .map(
-                                entry ->
-                                        new CreatableTopicConfigs()
-                                                .setName(entry.name())
-                                                .setValue(entry.value())
-                                                .setConfigSource(
-                                                        ConfigCodes.source(entry.source())))
+                        .map(entry ->
+                                new CreatableTopicConfigs()
+                                        .setName(entry.name())
+                                        .setValue(entry.value())
+                                        .setConfigSource(ConfigCodes.source(entry.source())))
                         .toList());
     }
 }

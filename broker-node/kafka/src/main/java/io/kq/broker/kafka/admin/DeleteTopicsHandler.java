@@ -53,28 +53,24 @@ final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequestData> {
             // name.
             DeleteTopicsResponseData response = emptyResponse(AdminRequests.CHANGES_MAX);
             topics.subList(0, AdminRequests.CHANGES_MAX)
-                    .forEach(
-                            topic ->
-                                    response.responses()
-                                            .add(result(topic, Outcome.failed(overLimit.get()))));
+                    .forEach(topic ->
+                            response.responses()
+                                    .add(result(topic, Outcome.failed(overLimit.get()))));
             return Reply.of(response).now();
         }
         RequestContext context = AdminRequests.mutationContext(request, body.timeoutMs(), 5);
         List<Item<DeleteTopicState>> items = AdminRequests.distinct(topics, topic -> topic);
         return AdminRequests.each(items, item -> delete(context, item.unique()))
-                .thenCompose(
-                        outcomes ->
-                                AdminRequests.propagated(admin.propagation(), context, outcomes))
-                .thenApply(
-                        outcomes -> {
-                            DeleteTopicsResponseData response = emptyResponse(items.size());
-                            for (int i = 0; i < items.size(); i++) {
-                                response.responses()
-                                        .add(result(items.get(i).value(), outcomes.get(i)));
-                            }
-                            return AdminRequests.mutationReply(
-                                    context, outcomes, response::setThrottleTimeMs);
-                        });
+                .thenCompose(outcomes ->
+                        AdminRequests.propagated(admin.propagation(), context, outcomes))
+                .thenApply(outcomes -> {
+                    DeleteTopicsResponseData response = emptyResponse(items.size());
+                    for (int i = 0; i < items.size(); i++) {
+                        response.responses().add(result(items.get(i).value(), outcomes.get(i)));
+                    }
+                    return AdminRequests.mutationReply(
+                            context, outcomes, response::setThrottleTimeMs);
+                });
     }
 
     private static DeleteTopicsResponseData emptyResponse(int topicCount) {

@@ -69,9 +69,8 @@ final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequestD
                                                 ConfigCodes.resource(
                                                         resource.resourceType(),
                                                         resource.resourceName()))
-                                        .thenApply(
-                                                entries ->
-                                                        describe(request.body(), resource, entries))
+                                        .thenApply(entries ->
+                                                describe(request.body(), resource, entries))
                                         .thenApply(results -> charged(results, budget)))
                 .thenApply(outcomes -> Reply.of(response(resources, outcomes)));
     }

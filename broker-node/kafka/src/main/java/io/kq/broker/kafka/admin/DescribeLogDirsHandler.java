@@ -72,16 +72,14 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequestD
         SortedMap<TopicPartition, Long> sizes = directory.replicaBytesByName(metadata.image());
         sizes.keySet().removeIf(wanted.negate());
         Map<String, DescribeLogDirsTopic> topics = new LinkedHashMap<>();
-        sizes.forEach(
-                (partition, bytes) ->
-                        topics.computeIfAbsent(
-                                        partition.topic(),
-                                        name -> new DescribeLogDirsTopic().setName(name))
-                                .partitions()
-                                .add(
-                                        new DescribeLogDirsPartition()
-                                                .setPartitionIndex(partition.partition())
-                                                .setPartitionSize(bytes)));
+        sizes.forEach((partition, bytes) ->
+                topics.computeIfAbsent(
+                                partition.topic(), name -> new DescribeLogDirsTopic().setName(name))
+                        .partitions()
+                        .add(
+                                new DescribeLogDirsPartition()
+                                        .setPartitionIndex(partition.partition())
+                                        .setPartitionSize(bytes)));
         return List.copyOf(topics.values());
     }
 }

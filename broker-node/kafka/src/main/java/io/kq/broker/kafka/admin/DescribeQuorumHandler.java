@@ -54,9 +54,8 @@ final class DescribeQuorumHandler implements ApiHandler<DescribeQuorumRequestDat
                     "The only quorum is that of " + METADATA_TOPIC + "-0.");
         }
         return cluster.describeQuorum(request.context())
-                .thenApply(
-                        quorum ->
-                                Reply.of(response(quorum, request.version() >= FIRST_WITH_NODES)));
+                .thenApply(quorum ->
+                        Reply.of(response(quorum, request.version() >= FIRST_WITH_NODES)));
     }
 
     private static boolean isForMetadataPartition(DescribeQuorumRequestData request) {

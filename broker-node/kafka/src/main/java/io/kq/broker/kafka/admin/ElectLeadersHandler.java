@@ -81,11 +81,10 @@ final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequestData> {
                 new ElectLeaders(body.electionType() == UNCLEAN, partitions, List.of());
         return admin.partitions()
                 .elect(context, admin.changes().newRequestId(), operation)
-                .thenCompose(
-                        applied ->
-                                admin.propagation()
-                                        .await(context, List.of())
-                                        .thenApply(done -> applied.reply()));
+                .thenCompose(applied ->
+                        admin.propagation()
+                                .await(context, List.of())
+                                .thenApply(done -> applied.reply()));
     }
 
     private static Reply replyForAll(List<ElectionResult> results) {

@@ -45,26 +45,24 @@ final class IncrementalAlterConfigsHandler
     public CompletionStage<Reply> handle(KafkaRequest<IncrementalAlterConfigsRequestData> request) {
         List<Alteration> requested =
                 request.body().resources().stream()
-                        .map(
-                                resource ->
-                                        new Alteration(
-                                                resource.resourceType(),
-                                                resource.resourceName(),
-                                                () -> edits(resource),
-                                                false))
+                        .map(resource ->
+                                new Alteration(
+                                        resource.resourceType(),
+                                        resource.resourceName(),
+                                        () -> edits(resource),
+                                        false))
                         .toList();
         return alterations
                 .apply(request, requested, request.body().validateOnly())
-                .thenApply(
-                        results ->
-                                Reply.of(
-                                        new IncrementalAlterConfigsResponseData()
-                                                .setResponses(
-                                                        results.stream()
-                                                                .map(
-                                                                        IncrementalAlterConfigsHandler
-                                                                                ::response)
-                                                                .toList())));
+                .thenApply(results ->
+                        Reply.of(
+                                new IncrementalAlterConfigsResponseData()
+                                        .setResponses(
+                                                results.stream()
+                                                        .map(
+                                                                IncrementalAlterConfigsHandler
+                                                                        ::response)
+                                                        .toList())));
     }
 
     private static List<ConfigEdit> edits(AlterConfigsResource resource) {

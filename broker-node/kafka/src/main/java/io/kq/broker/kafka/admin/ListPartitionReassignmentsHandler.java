@@ -60,23 +60,21 @@ final class ListPartitionReassignmentsHandler
                         topic -> topic.name(),
                         topic -> topic.partitionIndexes());
         Map<String, OngoingTopicReassignment> topics = new LinkedHashMap<>();
-        ongoing.forEach(
-                ref -> {
-                    TopicPartition id = new TopicPartition(ref.topic().name(), ref.index());
-                    PartitionImage partition = ref.state();
-                    if (wanted.test(id)) {
-                        topics.computeIfAbsent(
-                                        id.topic(),
-                                        name -> new OngoingTopicReassignment().setName(name))
-                                .partitions()
-                                .add(
-                                        new OngoingPartitionReassignment()
-                                                .setPartitionIndex(id.partition())
-                                                .setReplicas(partition.replicas())
-                                                .setAddingReplicas(partition.adding())
-                                                .setRemovingReplicas(partition.removing()));
-                    }
-                });
+        ongoing.forEach(ref -> {
+            TopicPartition id = new TopicPartition(ref.topic().name(), ref.index());
+            PartitionImage partition = ref.state();
+            if (wanted.test(id)) {
+                topics.computeIfAbsent(
+                                id.topic(), name -> new OngoingTopicReassignment().setName(name))
+                        .partitions()
+                        .add(
+                                new OngoingPartitionReassignment()
+                                        .setPartitionIndex(id.partition())
+                                        .setReplicas(partition.replicas())
+                                        .setAddingReplicas(partition.adding())
+                                        .setRemovingReplicas(partition.removing()));
+            }
+        });
         return Reply.of(
                 new ListPartitionReassignmentsResponseData()
                         .setErrorMessage(null)

@@ -142,14 +142,11 @@ final class MetadataHandler implements ApiHandler<MetadataRequestData> {
         List<MetadataResponseTopic> topics =
                 named(request).stream()
                         .limit(FAILED_TOPICS_MAX)
-                        .map(
-                                topic ->
-                                        new MetadataResponseTopic()
-                                                .setName(
-                                                        Objects.requireNonNullElse(
-                                                                topic.name(), ""))
-                                                .setTopicId(topic.topicId())
-                                                .setErrorCode(error))
+                        .map(topic ->
+                                new MetadataResponseTopic()
+                                        .setName(Objects.requireNonNullElse(topic.name(), ""))
+                                        .setTopicId(topic.topicId())
+                                        .setErrorCode(error))
                         .toList();
         return Reply.of(new MetadataResponseData().setErrorCode(error).setTopics(table(topics)));
     }

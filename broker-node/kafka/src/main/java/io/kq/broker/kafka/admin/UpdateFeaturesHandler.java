@@ -73,23 +73,21 @@ final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesRequestDat
             return success().now();
         }
         return cluster.upgradeMetadata(context, true)
-                .thenCompose(
-                        plan -> {
-                            if (plan.after() != level) {
-                                return completedFuture(
-                                        refuse(
-                                                request,
-                                                FEATURE
-                                                        + " can be raised only to the highest level"
-                                                        + " that all nodes support, which is "
-                                                        + plan.after()
-                                                        + "."));
-                            }
-                            return body.validateOnly()
-                                    ? completedFuture(success())
-                                    : cluster.upgradeMetadata(context, false)
-                                            .thenApply(done -> success());
-                        });
+                .thenCompose(plan -> {
+                    if (plan.after() != level) {
+                        return completedFuture(
+                                refuse(
+                                        request,
+                                        FEATURE
+                                                + " can be raised only to the highest level"
+                                                + " that all nodes support, which is "
+                                                + plan.after()
+                                                + "."));
+                    }
+                    return body.validateOnly()
+                            ? completedFuture(success())
+                            : cluster.upgradeMetadata(context, false).thenApply(done -> success());
+                });
     }
 
     private static Reply refuse(KafkaRequest<UpdateFeaturesRequestData> request, String message) {

@@ -139,11 +139,10 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
     /** Closes the connection once the requests in progress have their responses. Any thread. */
     void drain() {
-        connection.run(
-                () -> {
-                    stop(CloseReason.NODE_STOPPING, "the node is stopping");
-                    advance();
-                });
+        connection.run(() -> {
+            stop(CloseReason.NODE_STOPPING, "the node is stopping");
+            advance();
+        });
     }
 
     private void progressed() {

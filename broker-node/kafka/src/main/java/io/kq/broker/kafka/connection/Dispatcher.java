@@ -276,12 +276,11 @@ final class Dispatcher {
             pending.begin(exchange, exchange.apiName(), sinceNanos);
         }
         var _ =
-                handled.whenComplete(
-                        (reply, failure) -> {
-                            if (!connection.run(() -> complete(started, reply, failure))) {
-                                abandon(started, reply);
-                            }
-                        });
+                handled.whenComplete((reply, failure) -> {
+                    if (!connection.run(() -> complete(started, reply, failure))) {
+                        abandon(started, reply);
+                    }
+                });
     }
 
     private record Started(

@@ -271,14 +271,13 @@ final class Exchange<Q extends ApiMessage> implements KafkaRequest<Q> {
 
     @Override
     public void onCancel(Runnable action) {
-        connection.run(
-                () -> {
-                    if (!cancelled) {
-                        cancellations.add(action);
-                    } else if (outcome == null) {
-                        action.run();
-                    }
-                });
+        connection.run(() -> {
+            if (!cancelled) {
+                cancellations.add(action);
+            } else if (outcome == null) {
+                action.run();
+            }
+        });
     }
 
     @Override

@@ -82,13 +82,12 @@ final class ResponseWriter {
         }
         var _ =
                 channel.write(part)
-                        .addListener(
-                                result -> {
-                                    if (last) {
-                                        release(response);
-                                    }
-                                    written(result);
-                                });
+                        .addListener(result -> {
+                            if (last) {
+                                release(response);
+                            }
+                            written(result);
+                        });
     }
 
     private void written(Future<?> result) {

@@ -38,12 +38,10 @@ record AlterShareGroupOffsetsHandler(ShareGroupOffsets offsets, GroupPartitions 
         Map<NamedPartition, Long> wanted = new TreeMap<>();
         for (AlterShareGroupOffsetsRequestTopic topic : request.body().topics()) {
             topic.partitions()
-                    .forEach(
-                            one ->
-                                    wanted.put(
-                                            new NamedPartition(
-                                                    topic.topicName(), one.partitionIndex()),
-                                            one.startOffset()));
+                    .forEach(one ->
+                            wanted.put(
+                                    new NamedPartition(topic.topicName(), one.partitionIndex()),
+                                    one.startOffset()));
         }
         return offsets.resetEach(request.context(), request.body().groupId(), wanted)
                 .thenApply(rejected -> Reply.of(response(List.copyOf(wanted.keySet()), rejected)));

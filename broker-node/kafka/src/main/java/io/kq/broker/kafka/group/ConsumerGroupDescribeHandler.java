@@ -64,10 +64,8 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
                                         .thenApply(group -> described(request, group)),
                         ConsumerGroupDescribeHandler::heapBytes,
                         (id, why) -> failed(id, GroupErrors.of(why), why.getMessage()))
-                .thenApply(
-                        groups ->
-                                Reply.of(
-                                        new ConsumerGroupDescribeResponseData().setGroups(groups)));
+                .thenApply(groups ->
+                        Reply.of(new ConsumerGroupDescribeResponseData().setGroups(groups)));
     }
 
     private ConsumerGroupDescribeResponseData.DescribedGroup described(
@@ -111,12 +109,11 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
         for (Map.Entry<String, List<Integer>> topic : Fields.byTopic(named).entrySet()) {
             partitions
                     .topicId(topic.getKey())
-                    .map(
-                            id ->
-                                    new TopicPartitions()
-                                            .setTopicId(Fields.toKafka(id))
-                                            .setTopicName(topic.getKey())
-                                            .setPartitions(topic.getValue()))
+                    .map(id ->
+                            new TopicPartitions()
+                                    .setTopicId(Fields.toKafka(id))
+                                    .setTopicName(topic.getKey())
+                                    .setPartitions(topic.getValue()))
                     .ifPresent(assignment.topicPartitions()::add);
         }
         return assignment;

@@ -42,12 +42,11 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequestData> {
                         (id, rejection) ->
                                 result(id, GroupErrors.of(rejection))
                                         .setErrorMessage(rejection.getMessage()))
-                .thenApply(
-                        results -> {
-                            DeleteGroupsResponseData response = new DeleteGroupsResponseData();
-                            response.results().addAll(results);
-                            return Reply.of(response);
-                        });
+                .thenApply(results -> {
+                    DeleteGroupsResponseData response = new DeleteGroupsResponseData();
+                    response.results().addAll(results);
+                    return Reply.of(response);
+                });
     }
 
     private static DeletableGroupResult result(String id, Errors error) {

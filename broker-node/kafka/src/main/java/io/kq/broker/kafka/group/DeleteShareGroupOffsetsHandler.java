@@ -36,16 +36,10 @@ record DeleteShareGroupOffsetsHandler(ShareGroupOffsets offsets, GroupPartitions
         Set<String> topics = new TreeSet<>();
         request.body().topics().forEach(topic -> topics.add(topic.topicName()));
         return offsets.deleteEach(request.context(), request.body().groupId(), topics)
-                .thenApply(
-                        rejected ->
-                                topics.stream()
-                                        .map(topic -> result(topic, rejected.get(topic)))
-                                        .toList())
-                .thenApply(
-                        results ->
-                                Reply.of(
-                                        new DeleteShareGroupOffsetsResponseData()
-                                                .setResponses(results)));
+                .thenApply(rejected ->
+                        topics.stream().map(topic -> result(topic, rejected.get(topic))).toList())
+                .thenApply(results ->
+                        Reply.of(new DeleteShareGroupOffsetsResponseData().setResponses(results)));
     }
 
     private DeleteShareGroupOffsetsResponseTopic result(

@@ -126,14 +126,13 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequestDat
                         .setTopics(List.copyOf(member.subscription().topicNames()));
         ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment();
         Fields.byTopic(member.partitions().assigned())
-                .forEach(
-                        (topic, numbers) ->
-                                assignment
-                                        .assignedPartitions()
-                                        .add(
-                                                new ConsumerProtocolAssignment.TopicPartition()
-                                                        .setTopic(topic)
-                                                        .setPartitions(numbers)));
+                .forEach((topic, numbers) ->
+                        assignment
+                                .assignedPartitions()
+                                .add(
+                                        new ConsumerProtocolAssignment.TopicPartition()
+                                                .setTopic(topic)
+                                                .setPartitions(numbers)));
         return new DescribedGroup.Payloads(
                 OpaqueBytes.of(MessageUtil.toVersionPrefixedBytes(PAYLOAD_VERSION, subscription)),
                 OpaqueBytes.of(MessageUtil.toVersionPrefixedBytes(PAYLOAD_VERSION, assignment)));

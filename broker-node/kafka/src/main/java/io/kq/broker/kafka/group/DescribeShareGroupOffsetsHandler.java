@@ -56,11 +56,8 @@ record DescribeShareGroupOffsetsHandler(ShareGroupOffsets offsets)
                                         .setGroupId(group.groupId())
                                         .setErrorCode(GroupErrors.of(why).code())
                                         .setErrorMessage(why.getMessage()))
-                .thenApply(
-                        groups ->
-                                Reply.of(
-                                        new DescribeShareGroupOffsetsResponseData()
-                                                .setGroups(groups)));
+                .thenApply(groups ->
+                        Reply.of(new DescribeShareGroupOffsetsResponseData().setGroups(groups)));
     }
 
     private static Optional<Set<NamedPartition>> wanted(
@@ -103,10 +100,9 @@ record DescribeShareGroupOffsetsHandler(ShareGroupOffsets offsets)
                         .setLeaderEpoch(offset.leaderEpoch())
                         .setLag(offset.lag());
         offset.error()
-                .ifPresent(
-                        error ->
-                                result.setErrorCode(GroupErrors.of(error).code())
-                                        .setErrorMessage(error.getMessage()));
+                .ifPresent(error ->
+                        result.setErrorCode(GroupErrors.of(error).code())
+                                .setErrorMessage(error.getMessage()));
         return result;
     }
 

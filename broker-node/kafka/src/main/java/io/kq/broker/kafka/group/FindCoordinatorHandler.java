@@ -83,24 +83,18 @@ final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequestD
         }
         String listener = request.connection().listenerName();
         return broker.endpoint(listener)
-                .map(
-                        endpoint ->
-                                new Coordinator()
-                                        .setKey(key)
-                                        .setErrorMessage(null)
-                                        .setNodeId(broker.id())
-                                        .setHost(endpoint.host())
-                                        .setPort(endpoint.port()))
-                .orElseGet(
-                        () ->
-                                failed(
-                                        key,
-                                        Errors.COORDINATOR_NOT_AVAILABLE,
-                                        "Broker "
-                                                + broker.id()
-                                                + " has no listener "
-                                                + listener
-                                                + "."));
+                .map(endpoint ->
+                        new Coordinator()
+                                .setKey(key)
+                                .setErrorMessage(null)
+                                .setNodeId(broker.id())
+                                .setHost(endpoint.host())
+                                .setPort(endpoint.port()))
+                .orElseGet(() ->
+                        failed(
+                                key,
+                                Errors.COORDINATOR_NOT_AVAILABLE,
+                                "Broker " + broker.id() + " has no listener " + listener + "."));
     }
 
     private static Coordinator failed(String key, Errors error, String message) {

@@ -36,11 +36,10 @@ final class HeartbeatHandler implements ApiHandler<HeartbeatRequestData> {
                         body.groupId(),
                         Fields.member(body.memberId(), body.groupInstanceId()),
                         body.generationId())
-                .thenApply(
-                        error ->
-                                Reply.of(
-                                        new HeartbeatResponseData()
-                                                .setErrorCode(GroupErrors.of(error).code())));
+                .thenApply(error ->
+                        Reply.of(
+                                new HeartbeatResponseData()
+                                        .setErrorCode(GroupErrors.of(error).code())));
     }
 
     @Override

@@ -57,11 +57,10 @@ public final class Items {
                         items,
                         item ->
                                 action.apply(item)
-                                        .thenApply(
-                                                result -> {
-                                                    charge(heapBytes.applyAsLong(result), charged);
-                                                    return result;
-                                                }),
+                                        .thenApply(result -> {
+                                            charge(heapBytes.applyAsLong(result), charged);
+                                            return result;
+                                        }),
                         rejected)
                 .whenComplete((results, failure) -> charged.close());
     }

@@ -49,10 +49,9 @@ final class JoinGroupHandler implements ApiHandler<JoinGroupRequestData> {
                         Fields.member(body.memberId(), body.groupInstanceId()),
                         body.protocolType(),
                         body.protocols().stream()
-                                .map(
-                                        one ->
-                                                new ClassicMember.Protocol(
-                                                        one.name(), OpaqueBytes.of(one.metadata())))
+                                .map(one ->
+                                        new ClassicMember.Protocol(
+                                                one.name(), OpaqueBytes.of(one.metadata())))
                                 .toList(),
                         new Timeouts(session, version == 0 ? session : body.rebalanceTimeoutMs()),
                         version,

@@ -38,13 +38,12 @@ final class ListGroupsHandler implements ApiHandler<ListGroupsRequestData> {
         Predicate<String> states = filter(request.body().statesFilter());
         Predicate<String> types = filter(request.body().typesFilter());
         return lists.own(request.context(), request.connection().listenerName())
-                .thenApply(
-                        groups ->
-                                groups.stream()
-                                        .map(ListGroupsHandler::listed)
-                                        .filter(group -> states.test(group.groupState()))
-                                        .filter(group -> types.test(group.groupType()))
-                                        .toList())
+                .thenApply(groups ->
+                        groups.stream()
+                                .map(ListGroupsHandler::listed)
+                                .filter(group -> states.test(group.groupState()))
+                                .filter(group -> types.test(group.groupType()))
+                                .toList())
                 .thenApply(groups -> Reply.of(new ListGroupsResponseData().setGroups(groups)));
     }
 

@@ -106,12 +106,8 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequestData> {
                 int index = sent.partitionIndex();
                 Errors error =
                         topic.name()
-                                .map(
-                                        name ->
-                                                error(
-                                                        new NamedPartition(name, index),
-                                                        outcome,
-                                                        version))
+                                .map(name ->
+                                        error(new NamedPartition(name, index), outcome, version))
                                 .orElse(Errors.UNKNOWN_TOPIC_ID);
                 result.partitions()
                         .add(

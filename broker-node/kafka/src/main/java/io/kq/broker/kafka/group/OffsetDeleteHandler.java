@@ -47,11 +47,8 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequestData> {
         List<NamedPartition> named = new ArrayList<>();
         for (OffsetDeleteRequestTopic topic : request.body().topics()) {
             topic.partitions()
-                    .forEach(
-                            one ->
-                                    named.add(
-                                            new NamedPartition(
-                                                    topic.name(), one.partitionIndex())));
+                    .forEach(one ->
+                            named.add(new NamedPartition(topic.name(), one.partitionIndex())));
         }
         return offsets.deleteEach(request.context(), request.body().groupId(), named)
                 .thenApply(outcome -> Reply.of(response(named, outcome)));

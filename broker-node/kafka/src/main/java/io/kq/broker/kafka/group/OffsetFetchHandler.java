@@ -69,13 +69,12 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
                         group -> fetch(request, group),
                         OffsetFetchHandler::heapBytes,
                         (group, rejection) -> failed(group, GroupErrors.of(rejection)))
-                .thenApply(
-                        groups ->
-                                Reply.of(
-                                        batched
-                                                ? new OffsetFetchResponseData().setGroups(groups)
-                                                : SingleGroupFetch.response(
-                                                        body, groups.get(0), request.version())));
+                .thenApply(groups ->
+                        Reply.of(
+                                batched
+                                        ? new OffsetFetchResponseData().setGroups(groups)
+                                        : SingleGroupFetch.response(
+                                                body, groups.get(0), request.version())));
     }
 
     /** Each repetition of a group could cost all its offsets. */
@@ -99,17 +98,16 @@ final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequestData> {
                         requester,
                         topics.map(OffsetFetchHandler::wanted),
                         request.body().requireStable())
-                .thenApply(
-                        outcome -> {
-                            if (outcome.error() != GroupError.NONE) {
-                                return failed(group, GroupErrors.of(outcome.error()));
-                            }
-                            return new OffsetFetchResponseGroup()
-                                    .setGroupId(group.groupId())
-                                    .setTopics(
-                                            topics.map(named -> requested(named, outcome))
-                                                    .orElseGet(() -> all(outcome)));
-                        });
+                .thenApply(outcome -> {
+                    if (outcome.error() != GroupError.NONE) {
+                        return failed(group, GroupErrors.of(outcome.error()));
+                    }
+                    return new OffsetFetchResponseGroup()
+                            .setGroupId(group.groupId())
+                            .setTopics(
+                                    topics.map(named -> requested(named, outcome))
+                                            .orElseGet(() -> all(outcome)));
+                });
     }
 
     private Topic topic(OffsetFetchRequestTopics sent, KafkaRequest<?> request) {

@@ -81,12 +81,11 @@ record ShareGroupDescribeHandler(ShareGroupMembership membership, GroupPartition
                 Fields.byTopic(member.assigned()).entrySet()) {
             partitions
                     .topicId(topic.getKey())
-                    .map(
-                            id ->
-                                    new TopicPartitions()
-                                            .setTopicId(Fields.toKafka(id))
-                                            .setTopicName(topic.getKey())
-                                            .setPartitions(topic.getValue()))
+                    .map(id ->
+                            new TopicPartitions()
+                                    .setTopicId(Fields.toKafka(id))
+                                    .setTopicName(topic.getKey())
+                                    .setPartitions(topic.getValue()))
                     .ifPresent(assignment.topicPartitions()::add);
         }
         return new Member()

@@ -127,13 +127,12 @@ final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGroupDescri
 
     private static List<TopicInfo> topics(List<Topology.InternalTopic> topics, TopicLayout layout) {
         return topics.stream()
-                .map(
-                        topic ->
-                                new TopicInfo()
-                                        .setName(topic.name())
-                                        .setPartitions(layout.partitionCount(topic.name()))
-                                        .setReplicationFactor((short) topic.replicationFactor())
-                                        .setTopicConfigs(pairs(topic.configs())))
+                .map(topic ->
+                        new TopicInfo()
+                                .setName(topic.name())
+                                .setPartitions(layout.partitionCount(topic.name()))
+                                .setReplicationFactor((short) topic.replicationFactor())
+                                .setTopicConfigs(pairs(topic.configs())))
                 .toList();
     }
 
@@ -164,11 +163,8 @@ final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGroupDescri
 
     private static List<TaskIds> taskIds(Set<Task> tasks) {
         return Tasks.bySubtopology(tasks).entrySet().stream()
-                .map(
-                        one ->
-                                new TaskIds()
-                                        .setSubtopologyId(one.getKey())
-                                        .setPartitions(one.getValue()))
+                .map(one ->
+                        new TaskIds().setSubtopologyId(one.getKey()).setPartitions(one.getValue()))
                 .toList();
     }
 

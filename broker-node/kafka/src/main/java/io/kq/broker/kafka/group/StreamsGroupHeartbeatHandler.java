@@ -71,11 +71,10 @@ final class StreamsGroupHeartbeatHandler implements ApiHandler<StreamsGroupHeart
                         .setStatus(statuses(reply))
                         .setEndpointInformationEpoch(reply.endpointEpoch());
         reply.tasks()
-                .ifPresent(
-                        tasks ->
-                                response.setActiveTasks(taskIds(tasks.active()))
-                                        .setStandbyTasks(taskIds(tasks.standby()))
-                                        .setWarmupTasks(List.of()));
+                .ifPresent(tasks ->
+                        response.setActiveTasks(taskIds(tasks.active()))
+                                .setStandbyTasks(taskIds(tasks.standby()))
+                                .setWarmupTasks(List.of()));
         reply.endpoints()
                 .map(all -> all.stream().map(StreamsGroupHeartbeatHandler::endpoint).toList())
                 .ifPresent(response::setPartitionsByUserEndpoint);
@@ -119,11 +118,8 @@ final class StreamsGroupHeartbeatHandler implements ApiHandler<StreamsGroupHeart
 
     private static List<TaskIds> taskIds(Set<Task> tasks) {
         return Tasks.bySubtopology(tasks).entrySet().stream()
-                .map(
-                        one ->
-                                new TaskIds()
-                                        .setSubtopologyId(one.getKey())
-                                        .setPartitions(one.getValue()))
+                .map(one ->
+                        new TaskIds().setSubtopologyId(one.getKey()).setPartitions(one.getValue()))
                 .toList();
     }
 
@@ -139,11 +135,8 @@ final class StreamsGroupHeartbeatHandler implements ApiHandler<StreamsGroupHeart
 
     private static List<TopicPartition> partitions(Map<String, List<Integer>> byTopic) {
         return byTopic.entrySet().stream()
-                .map(
-                        one ->
-                                new TopicPartition()
-                                        .setTopic(one.getKey())
-                                        .setPartitions(one.getValue()))
+                .map(one ->
+                        new TopicPartition().setTopic(one.getKey()).setPartitions(one.getValue()))
                 .toList();
     }
 

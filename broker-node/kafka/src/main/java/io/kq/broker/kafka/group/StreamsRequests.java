@@ -135,10 +135,9 @@ final class StreamsRequests {
                         + subtopology.repartitionSourceTopics().size();
         long indexes =
                 subtopology.copartitionGroups().stream()
-                        .mapToLong(
-                                group ->
-                                        (long) group.sourceTopics().size()
-                                                + group.repartitionSourceTopics().size())
+                        .mapToLong(group ->
+                                (long) group.sourceTopics().size()
+                                        + group.repartitionSourceTopics().size())
                         .sum();
         if (indexes > GROUPS_PER_TOPIC_MAX * inputs) {
             throw TopologyRules.invalid(
@@ -154,9 +153,8 @@ final class StreamsRequests {
         Set<String> names = new TreeSet<>();
         group.sourceTopics().forEach(index -> names.add(at(subtopology.sourceTopics(), index)));
         group.repartitionSourceTopics()
-                .forEach(
-                        index ->
-                                names.add(at(subtopology.repartitionSourceTopics(), index).name()));
+                .forEach(index ->
+                        names.add(at(subtopology.repartitionSourceTopics(), index).name()));
         return names;
     }
 

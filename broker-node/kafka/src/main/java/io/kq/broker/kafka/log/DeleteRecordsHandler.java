@@ -48,13 +48,10 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequestData>
         List<Deletion> deletions = new ArrayList<>();
         for (DeleteRecordsTopic topic : request.body().topics()) {
             topic.partitions()
-                    .forEach(
-                            one ->
-                                    deletions.add(
-                                            new Deletion(
-                                                    topic.name(),
-                                                    one.partitionIndex(),
-                                                    one.offset())));
+                    .forEach(one ->
+                            deletions.add(
+                                    new Deletion(
+                                            topic.name(), one.partitionIndex(), one.offset())));
         }
         Iterator<Routed<Long>> outcomes =
                 operations.deletions().delete(request.context(), deletions).iterator();

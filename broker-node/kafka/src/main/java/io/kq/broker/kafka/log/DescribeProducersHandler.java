@@ -55,25 +55,21 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
         operations
                 .producers()
                 .describe(request.context(), wanted)
-                .forEach(
-                        (ref, producers) -> {
-                            PartitionResponse result =
-                                    new PartitionResponse().setPartitionIndex(ref.partition());
-                            topics.computeIfAbsent(
-                                            ref.topic(), name -> new TopicResponse().setName(name))
-                                    .partitions()
-                                    .add(result);
-                            fills.add(
-                                    Partitions.fill(
-                                            producers,
-                                            states -> result.setActiveProducers(described(states)),
-                                            rejection ->
-                                                    result.setErrorCode(
-                                                                    Partitions.error(ref, rejection)
-                                                                            .code())
-                                                            .setErrorMessage(
-                                                                    rejection.getMessage())));
-                        });
+                .forEach((ref, producers) -> {
+                    PartitionResponse result =
+                            new PartitionResponse().setPartitionIndex(ref.partition());
+                    topics.computeIfAbsent(ref.topic(), name -> new TopicResponse().setName(name))
+                            .partitions()
+                            .add(result);
+                    fills.add(
+                            Partitions.fill(
+                                    producers,
+                                    states -> result.setActiveProducers(described(states)),
+                                    rejection ->
+                                            result.setErrorCode(
+                                                            Partitions.error(ref, rejection).code())
+                                                    .setErrorMessage(rejection.getMessage())));
+                });
         DescribeProducersResponseData response =
                 new DescribeProducersResponseData().setTopics(List.copyOf(topics.values()));
         return Partitions.replyWhenFilled(request, response, fills);
@@ -81,16 +77,14 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
 
     private static List<ProducerState> described(List<ActiveProducer> producers) {
         return producers.stream()
-                .map(
-                        producer ->
-                                new ProducerState()
-                                        .setProducerId(producer.id())
-                                        .setProducerEpoch(producer.epoch())
-                                        .setLastSequence(producer.lastSequence())
-                                        .setLastTimestamp(producer.lastTimestampMillis())
-                                        .setCoordinatorEpoch(producer.coordinatorEpoch())
-                                        .setCurrentTxnStartOffset(
-                                                producer.transactionStartOffset()))
+                .map(producer ->
+                        new ProducerState()
+                                .setProducerId(producer.id())
+                                .setProducerEpoch(producer.epoch())
+                                .setLastSequence(producer.lastSequence())
+                                .setLastTimestamp(producer.lastTimestampMillis())
+                                .setCoordinatorEpoch(producer.coordinatorEpoch())
+                                .setCurrentTxnStartOffset(producer.transactionStartOffset()))
                 .toList();
     }
 }

@@ -88,12 +88,11 @@ final class FetchResponse {
         }
         if (version >= LEADER_HINT_VERSION) {
             hints.of(ref, error)
-                    .ifPresent(
-                            hint ->
-                                    partition
-                                            .currentLeader()
-                                            .setLeaderId(hint.nodeId())
-                                            .setLeaderEpoch(hint.leaderEpoch()));
+                    .ifPresent(hint ->
+                            partition
+                                    .currentLeader()
+                                    .setLeaderId(hint.nodeId())
+                                    .setLeaderEpoch(hint.leaderEpoch()));
         }
     }
 
@@ -113,11 +112,10 @@ final class FetchResponse {
             return List.of();
         }
         return read.slice().abortedTransactions().stream()
-                .map(
-                        one ->
-                                new AbortedTransaction()
-                                        .setProducerId(one.producerId())
-                                        .setFirstOffset(one.firstOffset()))
+                .map(one ->
+                        new AbortedTransaction()
+                                .setProducerId(one.producerId())
+                                .setFirstOffset(one.firstOffset()))
                 .toList();
     }
 

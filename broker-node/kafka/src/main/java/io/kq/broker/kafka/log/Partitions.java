@@ -68,17 +68,16 @@ final class Partitions {
             CompletableFuture<T> result,
             Consumer<T> onSuccess,
             Consumer<RejectedException> onRejection) {
-        return result.handle(
-                (value, failure) -> {
-                    if (failure == null) {
-                        onSuccess.accept(value);
-                    } else {
-                        onRejection.accept(
-                                ErrorMapping.rejectionIn(failure)
-                                        .orElseThrow(() -> new CompletionException(failure)));
-                    }
-                    return true;
-                });
+        return result.handle((value, failure) -> {
+            if (failure == null) {
+                onSuccess.accept(value);
+            } else {
+                onRejection.accept(
+                        ErrorMapping.rejectionIn(failure)
+                                .orElseThrow(() -> new CompletionException(failure)));
+            }
+            return true;
+        });
     }
 
     /** Sends the response once all its partitions are filled in, unless the client disconnects. */
@@ -88,11 +87,10 @@ final class Partitions {
                 CompletableFuture.allOf(fills.toArray(CompletableFuture[]::new))
                         .thenApply(done -> Reply.of(response));
         if (!reply.isDone()) {
-            request.onCancel(
-                    () ->
-                            reply.completeExceptionally(
-                                    new RejectedException(
-                                            ErrorCode.NOT_READY, "the connection is closing")));
+            request.onCancel(() ->
+                    reply.completeExceptionally(
+                            new RejectedException(
+                                    ErrorCode.NOT_READY, "the connection is closing")));
         }
         return reply;
     }

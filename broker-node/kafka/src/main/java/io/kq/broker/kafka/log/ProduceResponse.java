@@ -67,12 +67,11 @@ final class ProduceResponse {
         }
         if (version >= LEADER_HINT_VERSION) {
             hints.of(ref, error)
-                    .ifPresent(
-                            hint ->
-                                    partition
-                                            .currentLeader()
-                                            .setLeaderId(hint.nodeId())
-                                            .setLeaderEpoch(hint.leaderEpoch()));
+                    .ifPresent(hint ->
+                            partition
+                                    .currentLeader()
+                                    .setLeaderId(hint.nodeId())
+                                    .setLeaderEpoch(hint.leaderEpoch()));
         }
     }
 
@@ -102,10 +101,8 @@ final class ProduceResponse {
             return List.of();
         }
         return Arrays.stream(indexes.split(",", -1))
-                .map(
-                        index ->
-                                new BatchIndexAndErrorMessage()
-                                        .setBatchIndex(Integer.parseInt(index)))
+                .map(index ->
+                        new BatchIndexAndErrorMessage().setBatchIndex(Integer.parseInt(index)))
                 .toList();
     }
 

@@ -153,16 +153,15 @@ final class AclCodes {
                 ? Stream.of(filter)
                 : Arrays.stream(ResourceType.values())
                         .filter(AclCodes::isKafkas)
-                        .map(
-                                type ->
-                                        new AclFilter(
-                                                Optional.of(type),
-                                                filter.name(),
-                                                filter.names(),
-                                                filter.principal(),
-                                                filter.operation(),
-                                                filter.permission(),
-                                                filter.host()));
+                        .map(type ->
+                                new AclFilter(
+                                        Optional.of(type),
+                                        filter.name(),
+                                        filter.names(),
+                                        filter.principal(),
+                                        filter.operation(),
+                                        filter.permission(),
+                                        filter.host()));
     }
 
     private static Optional<AclOperation> operation(byte code) {

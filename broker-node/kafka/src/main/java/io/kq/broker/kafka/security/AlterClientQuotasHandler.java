@@ -58,9 +58,8 @@ record AlterClientQuotasHandler(SecurityAdmin admin)
             results.add(alter(request, entry, seen).thenApply(outcome -> result(entry, outcome)));
         }
         return Batches.all(results)
-                .thenApply(
-                        entries ->
-                                Reply.of(new AlterClientQuotasResponseData().setEntries(entries)));
+                .thenApply(entries ->
+                        Reply.of(new AlterClientQuotasResponseData().setEntries(entries)));
     }
 
     private CompletableFuture<Outcome> alter(
@@ -119,11 +118,10 @@ record AlterClientQuotasHandler(SecurityAdmin admin)
                 .setErrorMessage(outcome.message())
                 .setEntity(
                         entry.entity().stream()
-                                .map(
-                                        part ->
-                                                new AlterClientQuotasResponseData.EntityData()
-                                                        .setEntityType(part.entityType())
-                                                        .setEntityName(part.entityName()))
+                                .map(part ->
+                                        new AlterClientQuotasResponseData.EntityData()
+                                                .setEntityType(part.entityType())
+                                                .setEntityName(part.entityName()))
                                 .toList());
     }
 

@@ -101,17 +101,13 @@ record AlterUserScramCredentialsHandler(SecurityAdmin admin)
                                                     upsertion.saltedPassword())));
         }
         List<CompletableFuture<AlterUserScramCredentialsResult>> results = new ArrayList<>();
-        users.forEach(
-                (user, changes) ->
-                        results.add(
-                                alter(request.context(), user, changes)
-                                        .thenApply(outcome -> result(user, outcome))));
+        users.forEach((user, changes) ->
+                results.add(
+                        alter(request.context(), user, changes)
+                                .thenApply(outcome -> result(user, outcome))));
         return Batches.all(results)
-                .thenApply(
-                        all ->
-                                Reply.of(
-                                        new AlterUserScramCredentialsResponseData()
-                                                .setResults(all)));
+                .thenApply(all ->
+                        Reply.of(new AlterUserScramCredentialsResponseData().setResults(all)));
     }
 
     private CompletableFuture<Outcome> alter(

@@ -56,15 +56,13 @@ record DescribeAclsHandler(SecurityAdmin admin) implements ApiHandler<DescribeAc
                 .flatMap(
                         one -> admin.acls().list(request.context(), List.of(one), Optional.empty()))
                 .filter(acl -> AclCodes.isKafkas(acl.type()))
-                .forEach(
-                        acl ->
-                                resources
-                                        .computeIfAbsent(
-                                                new ResourcePattern(
-                                                        acl.type(), acl.name(), acl.pattern()),
-                                                DescribeAclsHandler::resource)
-                                        .acls()
-                                        .add(description(acl)));
+                .forEach(acl ->
+                        resources
+                                .computeIfAbsent(
+                                        new ResourcePattern(acl.type(), acl.name(), acl.pattern()),
+                                        DescribeAclsHandler::resource)
+                                .acls()
+                                .add(description(acl)));
         return response(Outcome.OK, List.copyOf(resources.values())).now();
     }
 

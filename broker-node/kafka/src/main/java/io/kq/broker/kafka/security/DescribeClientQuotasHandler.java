@@ -50,15 +50,10 @@ record DescribeClientQuotasHandler(SecurityAdmin admin)
         Predicate<QuotaEntity> filter = filter(request.body());
         Map<QuotaEntity, EntryData> entries = new LinkedHashMap<>();
         quotas.filter(quota -> filter.test(quota.entity()))
-                .forEach(
-                        quota ->
-                                entries.computeIfAbsent(
-                                                quota.entity(), DescribeClientQuotasHandler::entry)
-                                        .values()
-                                        .add(
-                                                new ValueData()
-                                                        .setKey(quota.name())
-                                                        .setValue(quota.value())));
+                .forEach(quota ->
+                        entries.computeIfAbsent(quota.entity(), DescribeClientQuotasHandler::entry)
+                                .values()
+                                .add(new ValueData().setKey(quota.name()).setValue(quota.value())));
         return Reply.of(
                         new DescribeClientQuotasResponseData()
                                 .setErrorMessage(null)
@@ -76,13 +71,12 @@ record DescribeClientQuotasHandler(SecurityAdmin admin)
         }
         return entity ->
                 Arrays.stream(QuotaEntityType.values())
-                        .allMatch(
-                                type -> {
-                                    Predicate<String> names = parts.get(type);
-                                    return names == null
-                                            ? !request.strict() || type.of(entity).isEmpty()
-                                            : type.of(entity).filter(names).isPresent();
-                                });
+                        .allMatch(type -> {
+                            Predicate<String> names = parts.get(type);
+                            return names == null
+                                    ? !request.strict() || type.of(entity).isEmpty()
+                                    : type.of(entity).filter(names).isPresent();
+                        });
     }
 
     private static Predicate<String> names(ComponentData component) {
@@ -106,16 +100,15 @@ record DescribeClientQuotasHandler(SecurityAdmin admin)
         EntryData entry = new EntryData();
         for (QuotaEntityType type : QuotaEntityType.values()) {
             type.of(entity)
-                    .ifPresent(
-                            name ->
-                                    entry.entity()
-                                            .add(
-                                                    new EntityData()
-                                                            .setEntityType(type.wireName())
-                                                            .setEntityName(
-                                                                    name.equals(QuotaEntity.DEFAULT)
-                                                                            ? null
-                                                                            : name)));
+                    .ifPresent(name ->
+                            entry.entity()
+                                    .add(
+                                            new EntityData()
+                                                    .setEntityType(type.wireName())
+                                                    .setEntityName(
+                                                            name.equals(QuotaEntity.DEFAULT)
+                                                                    ? null
+                                                                    : name)));
         }
         return entry;
     }

@@ -45,26 +45,23 @@ record DescribeUserScramCredentialsHandler(SecurityAdmin admin)
         if (named == null || named.isEmpty()) {
             admin.users()
                     .list(context, "")
-                    .forEach(
-                            credentials ->
-                                    response.results()
-                                            .add(result(credentials.get(0).user(), credentials)));
+                    .forEach(credentials ->
+                            response.results().add(result(credentials.get(0).user(), credentials)));
             return Reply.of(response).now();
         }
         Map<String, Integer> counts = new LinkedHashMap<>();
         named.forEach(user -> counts.merge(user.name(), 1, Integer::sum));
-        counts.forEach(
-                (user, count) -> {
-                    List<ScramCredentialInfo> credentials = admin.users().describe(context, user);
-                    response.results()
-                            .add(
-                                    count == 1
-                                            ? result(user, credentials)
-                                            : failure(
-                                                    user,
-                                                    Errors.DUPLICATE_RESOURCE,
-                                                    "The user is specified twice."));
-                });
+        counts.forEach((user, count) -> {
+            List<ScramCredentialInfo> credentials = admin.users().describe(context, user);
+            response.results()
+                    .add(
+                            count == 1
+                                    ? result(user, credentials)
+                                    : failure(
+                                            user,
+                                            Errors.DUPLICATE_RESOURCE,
+                                            "The user is specified twice."));
+        });
         return Reply.of(response).now();
     }
 
@@ -90,12 +87,10 @@ record DescribeUserScramCredentialsHandler(SecurityAdmin admin)
                 .setErrorMessage(null)
                 .setCredentialInfos(
                         credentials.stream()
-                                .map(
-                                        one ->
-                                                new CredentialInfo()
-                                                        .setMechanism(
-                                                                ScramCodes.code(one.mechanism()))
-                                                        .setIterations(one.iterations()))
+                                .map(one ->
+                                        new CredentialInfo()
+                                                .setMechanism(ScramCodes.code(one.mechanism()))
+                                                .setIterations(one.iterations()))
                                 .toList());
     }
 

@@ -31,14 +31,12 @@ record Outcome(Errors error, @Nullable String message) {
 
     /** Of a change. Only a bug fails the returned stage. */
     static CompletableFuture<Outcome> of(CompletableFuture<?> change) {
-        return change.handle(
-                (applied, failure) ->
-                        failure == null
-                                ? OK
-                                : of(
-                                        ErrorMapping.rejectionIn(failure)
-                                                .orElseThrow(
-                                                        () -> new CompletionException(failure))));
+        return change.handle((applied, failure) ->
+                failure == null
+                        ? OK
+                        : of(
+                                ErrorMapping.rejectionIn(failure)
+                                        .orElseThrow(() -> new CompletionException(failure))));
     }
 
     short code() {

@@ -25,11 +25,8 @@ record PropagatedChange<Q extends ApiMessage>(ApiHandler<Q> change, Propagation 
     @Override
     public CompletionStage<Reply> handle(KafkaRequest<Q> request) {
         return change.handle(request)
-                .thenCompose(
-                        reply ->
-                                propagation
-                                        .await(request.context(), List.of())
-                                        .thenApply(done -> reply));
+                .thenCompose(reply ->
+                        propagation.await(request.context(), List.of()).thenApply(done -> reply));
     }
 
     @Override

@@ -27,12 +27,10 @@ enum QuotaEntityType {
         return Arrays.stream(values())
                 .filter(type -> type.wireName.equals(wireName))
                 .findFirst()
-                .orElseThrow(
-                        () ->
-                                new RejectedException(
-                                        ErrorCode.INVALID_ARGUMENT,
-                                        "A quota entity's type must be 'user', 'client-id' or"
-                                                + " 'ip'."));
+                .orElseThrow(() ->
+                        new RejectedException(
+                                ErrorCode.INVALID_ARGUMENT,
+                                "A quota entity's type must be 'user', 'client-id' or" + " 'ip'."));
     }
 
     String wireName() {

@@ -156,10 +156,9 @@ final class MemberRequest {
         }
         byPartition.keySet().removeAll(malformed.keySet());
         return shares.acknowledge(request.context(), groupId, memberId, byPartition)
-                .thenApply(
-                        errors -> {
-                            malformed.putAll(errors);
-                            return malformed;
-                        });
+                .thenApply(errors -> {
+                    malformed.putAll(errors);
+                    return malformed;
+                });
     }
 }

@@ -117,17 +117,15 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
                                         fetched.giveBack();
                                     }
                                 })
-                        .exceptionally(
-                                failure -> {
-                                    reply.completeExceptionally(failure);
-                                    return null;
-                                });
+                        .exceptionally(failure -> {
+                            reply.completeExceptionally(failure);
+                            return null;
+                        });
         if (!reply.isDone()) {
-            request.onCancel(
-                    () -> {
-                        reply.complete(Reply.none());
-                        fetch.cancel(false);
-                    });
+            request.onCancel(() -> {
+                reply.complete(Reply.none());
+                fetch.cancel(false);
+            });
         }
         return reply;
     }
@@ -141,11 +139,10 @@ final class ShareFetchHandler implements ApiHandler<ShareFetchRequestData> {
                         .eventLoop()
                         .schedule(
                                 () -> reply.complete(error), delay.toNanos(), TimeUnit.NANOSECONDS);
-        request.onCancel(
-                () -> {
-                    timer.cancel(false);
-                    reply.complete(error);
-                });
+        request.onCancel(() -> {
+            timer.cancel(false);
+            reply.complete(error);
+        });
         return reply;
     }
 

@@ -56,12 +56,10 @@ final class ShareFetchResponse {
     /** Takes ownership of the slices. */
     Reply finish(
             ShareFetchResult fetched, Map<TopicIdPartition, RejectedException> acknowledgeErrors) {
-        acknowledgeErrors.forEach(
-                (id, failure) ->
-                        partition(id)
-                                .setAcknowledgeErrorCode(
-                                        ShareFields.acknowledgeError(failure).code())
-                                .setAcknowledgeErrorMessage(failure.getMessage()));
+        acknowledgeErrors.forEach((id, failure) ->
+                partition(id)
+                        .setAcknowledgeErrorCode(ShareFields.acknowledgeError(failure).code())
+                        .setAcknowledgeErrorMessage(failure.getMessage()));
         fetched.reads().forEach(this::add);
         for (LeaderHints.Node node : hints.nodes()) {
             response.nodeEndpoints()

@@ -174,14 +174,13 @@ public final class KafkaTraining {
 
     private FetchRequestData fetchRequest(Map<Integer, Long> offsets, int partitionBytesMax) {
         FetchTopic topic = new FetchTopic().setTopicId(topicId);
-        offsets.forEach(
-                (partition, offset) ->
-                        topic.partitions()
-                                .add(
-                                        new FetchPartition()
-                                                .setPartition(partition)
-                                                .setFetchOffset(offset)
-                                                .setPartitionMaxBytes(partitionBytesMax)));
+        offsets.forEach((partition, offset) ->
+                topic.partitions()
+                        .add(
+                                new FetchPartition()
+                                        .setPartition(partition)
+                                        .setFetchOffset(offset)
+                                        .setPartitionMaxBytes(partitionBytesMax)));
         return new FetchRequestData().setMaxWaitMs(500).setMinBytes(1).setTopics(List.of(topic));
     }
 

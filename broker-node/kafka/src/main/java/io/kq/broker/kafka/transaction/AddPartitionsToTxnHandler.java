@@ -61,15 +61,14 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
                         false);
         return transactions
                 .addPartitions(request.context(), producer, partitions)
-                .thenApply(
-                        rejected ->
-                                Reply.of(
-                                        response(
-                                                body,
-                                                rejected,
-                                                rejected.isEmpty()
-                                                        ? Errors.NONE
-                                                        : Errors.OPERATION_NOT_ATTEMPTED)));
+                .thenApply(rejected ->
+                        Reply.of(
+                                response(
+                                        body,
+                                        rejected,
+                                        rejected.isEmpty()
+                                                ? Errors.NONE
+                                                : Errors.OPERATION_NOT_ATTEMPTED)));
     }
 
     private static AddPartitionsToTxnResponseData response(

@@ -51,11 +51,10 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
                                         .setTransactionalId(id)
                                         .setErrorCode(
                                                 ErrorMapping.COORDINATOR.of(rejection).code()))
-                .thenApply(
-                        states ->
-                                Reply.of(
-                                        new DescribeTransactionsResponseData()
-                                                .setTransactionStates(states)));
+                .thenApply(states ->
+                        Reply.of(
+                                new DescribeTransactionsResponseData()
+                                        .setTransactionStates(states)));
     }
 
     private static TransactionState state(TransactionAdmin.Described described) {
@@ -69,13 +68,9 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
                         .setProducerId(status.producer().id())
                         .setProducerEpoch(status.producer().epoch());
         Fields.byTopic(described.partitions())
-                .forEach(
-                        (topic, partitions) ->
-                                state.topics()
-                                        .add(
-                                                new TopicData()
-                                                        .setTopic(topic)
-                                                        .setPartitions(partitions)));
+                .forEach((topic, partitions) ->
+                        state.topics()
+                                .add(new TopicData().setTopic(topic).setPartitions(partitions)));
         return state;
     }
 }

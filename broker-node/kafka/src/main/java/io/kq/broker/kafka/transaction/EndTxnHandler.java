@@ -46,12 +46,11 @@ final class EndTxnHandler implements ApiHandler<EndTxnRequestData> {
             EarlyCommits early = request.connection().state(EarlyCommits.class, EarlyCommits::new);
             ended = ended.exceptionallyCompose(failure -> early.fail(sender, failure));
         }
-        return ended.thenApply(
-                next ->
-                        Reply.of(
-                                new EndTxnResponseData()
-                                        .setProducerId(next.id())
-                                        .setProducerEpoch(next.epoch())));
+        return ended.thenApply(next ->
+                Reply.of(
+                        new EndTxnResponseData()
+                                .setProducerId(next.id())
+                                .setProducerEpoch(next.epoch())));
     }
 
     @Override

@@ -66,12 +66,11 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequestDat
                                 body.transactionalId(),
                                 body.transactionTimeoutMs(),
                                 current);
-        return producer.thenApply(
-                given ->
-                        Reply.of(
-                                new InitProducerIdResponseData()
-                                        .setProducerId(given.id())
-                                        .setProducerEpoch(given.epoch())));
+        return producer.thenApply(given ->
+                Reply.of(
+                        new InitProducerIdResponseData()
+                                .setProducerId(given.id())
+                                .setProducerEpoch(given.epoch())));
     }
 
     @Override

@@ -65,13 +65,12 @@ final class ListTransactionsHandler implements ApiHandler<ListTransactionsReques
                                 .filter(age -> !age.isNegative()),
                         Fields.orEmpty(body.transactionalIdPattern()));
         return admin.listOwn(request.context(), request.connection().listenerName(), filter)
-                .thenApply(
-                        all ->
-                                Reply.of(
-                                        response.setTransactionStates(
-                                                all.stream()
-                                                        .map(ListTransactionsHandler::entry)
-                                                        .toList())));
+                .thenApply(all ->
+                        Reply.of(
+                                response.setTransactionStates(
+                                        all.stream()
+                                                .map(ListTransactionsHandler::entry)
+                                                .toList())));
     }
 
     private static ListTransactionsResponseData.TransactionState entry(

@@ -115,25 +115,22 @@ class AdminAuthorizationTest {
     @TestFactory
     Stream<DynamicTest> needsExactlyItsPermission() {
         return cases().stream()
-                .map(
-                        one ->
-                                DynamicTest.dynamicTest(
-                                        ApiKeys.forId(one.request().apiKey()).name
-                                                + " on "
-                                                + one.resource(),
-                                        () -> check(one)));
+                .map(one ->
+                        DynamicTest.dynamicTest(
+                                ApiKeys.forId(one.request().apiKey()).name
+                                        + " on "
+                                        + one.resource(),
+                                () -> check(one)));
     }
 
     private static void check(Case one) {
         ScriptedApis apis = new ScriptedApis();
         apis.node.metadata.topic("t", Map.of(), 0);
-        apis.node.responder(
-                call ->
-                        call.response()
-                                .completeExceptionally(
-                                        new RejectedException(
-                                                ErrorCode.LIMIT_EXCEEDED,
-                                                "reached the controller")));
+        apis.node.responder(call ->
+                call.response()
+                        .completeExceptionally(
+                                new RejectedException(
+                                        ErrorCode.LIMIT_EXCEEDED, "reached the controller")));
         apis.policy.allow("ann", one.operation(), one.resource());
         for (AclOperation other : one.resource().type().operations()) {
             if (other != one.operation() && !other.implied().contains(one.operation())) {

@@ -56,14 +56,13 @@ class CreatePartitionsHandlerTest {
     void doesNotKeepPlansWhileOtherTopicsAreInProgress() {
         List<WeakReference<TopicImage>> plans = new CopyOnWriteArrayList<>();
         CompletableFuture<Call> last = new CompletableFuture<>();
-        apis.node.responder(
-                call -> {
-                    if (topicOf(call).equals("t149")) {
-                        last.complete(call);
-                    } else {
-                        plans.add(new WeakReference<>(respond(call)));
-                    }
-                });
+        apis.node.responder(call -> {
+            if (topicOf(call).equals("t149")) {
+                last.complete(call);
+            } else {
+                plans.add(new WeakReference<>(respond(call)));
+            }
+        });
         CreatePartitionsRequestData request = dryRun(150, 2);
         var reply = apis.driver(TestPolicy.ROOT, request).start(request, 3);
         Eventually.eventually("the last topic is in progress", last::isDone);
@@ -93,12 +92,10 @@ class CreatePartitionsHandlerTest {
         assertThat(results.subList(0, 20))
                 .allMatch(result -> result.errorCode() == Errors.NONE.code());
         assertThat(results.subList(20, 500))
-                .allSatisfy(
-                        result -> {
-                            assertThat(result.errorCode())
-                                    .isEqualTo(Errors.POLICY_VIOLATION.code());
-                            assertThat(result.errorMessage()).contains("100000 new partitions");
-                        });
+                .allSatisfy(result -> {
+                    assertThat(result.errorCode()).isEqualTo(Errors.POLICY_VIOLATION.code());
+                    assertThat(result.errorMessage()).contains("100000 new partitions");
+                });
     }
 
     @Test

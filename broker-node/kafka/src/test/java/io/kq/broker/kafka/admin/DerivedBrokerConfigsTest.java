@@ -20,17 +20,16 @@ class DerivedBrokerConfigsTest {
         MetadataImage image = metadata.image();
         List<ConfigEntry> described =
                 settings.entrySet().stream()
-                        .map(
-                                one ->
-                                        new ConfigEntry(
-                                                one.getKey(),
-                                                true,
-                                                "",
-                                                List.of(
-                                                        new Synonym(
-                                                                one.getKey(),
-                                                                one.getValue(),
-                                                                Source.NODE))))
+                        .map(one ->
+                                new ConfigEntry(
+                                        one.getKey(),
+                                        true,
+                                        "",
+                                        List.of(
+                                                new Synonym(
+                                                        one.getKey(),
+                                                        one.getValue(),
+                                                        Source.NODE))))
                         .toList();
         return DerivedBrokerConfigs.add(described, image.broker(7).orElseThrow(), image).stream()
                 .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));

@@ -63,12 +63,11 @@ class DescribeConfigsSizeTest {
         assertThat(configCount).isPositive();
         assertThat(response.results())
                 .hasSize(300)
-                .allMatch(
-                        result ->
-                                result.errorCode() == Errors.NONE.code()
-                                        ? result.configs().size() == configCount
-                                        : result.errorCode() == Errors.POLICY_VIOLATION.code()
-                                                && result.configs().isEmpty());
+                .allMatch(result ->
+                        result.errorCode() == Errors.NONE.code()
+                                ? result.configs().size() == configCount
+                                : result.errorCode() == Errors.POLICY_VIOLATION.code()
+                                        && result.configs().isEmpty());
         assertThat(response.results().get(299).errorMessage())
                 .contains("more than " + RESPONSE_BYTES_MAX + " bytes");
     }

@@ -254,15 +254,10 @@ class MetadataHandlerTest {
                             request.setResponsePartitionLimit(limit),
                             DescribeTopicPartitionsResponseData.class);
             page.topics()
-                    .forEach(
-                            topic ->
-                                    topic.partitions()
-                                            .forEach(
-                                                    p ->
-                                                            seen.add(
-                                                                    topic.name()
-                                                                            + "-"
-                                                                            + p.partitionIndex())));
+                    .forEach(topic ->
+                            topic.partitions()
+                                    .forEach(p ->
+                                            seen.add(topic.name() + "-" + p.partitionIndex())));
             assertThat(seen.size() - before).isLessThanOrEqualTo(Math.max(1, limit));
             if (page.nextCursor() == null) {
                 return seen;

@@ -109,13 +109,12 @@ final class Requests {
                 new AlterConfigsRequestData.AlterConfigsResource()
                         .setResourceType(type)
                         .setResourceName(name);
-        values.forEach(
-                (key, value) ->
-                        resource.configs()
-                                .add(
-                                        new AlterConfigsRequestData.AlterableConfig()
-                                                .setName(key)
-                                                .setValue(value)));
+        values.forEach((key, value) ->
+                resource.configs()
+                        .add(
+                                new AlterConfigsRequestData.AlterableConfig()
+                                        .setName(key)
+                                        .setValue(value)));
         AlterConfigsRequestData request = new AlterConfigsRequestData();
         request.resources().add(resource);
         return request;

@@ -118,10 +118,9 @@ class RequestDecoderTest {
                                 .setName(topic)
                                 .setPartitions(
                                         IntStream.range(0, count)
-                                                .mapToObj(
-                                                        index ->
-                                                                new OffsetDeleteRequestPartition()
-                                                                        .setPartitionIndex(index))
+                                                .mapToObj(index ->
+                                                        new OffsetDeleteRequestPartition()
+                                                                .setPartitionIndex(index))
                                                 .toList()));
         return request;
     }

@@ -30,38 +30,35 @@ class FramingSimulationTest {
 
     @Test
     void intactRequestsAreDecodedExactlyAndAnsweredInOrder() {
-        forEachSeed(
-                run -> {
-                    run.deliver(run.stream());
+        forEachSeed(run -> {
+            run.deliver(run.stream());
 
-                    assertThat(run.server.failures).isEmpty();
-                    assertThat(run.decoded).isEqualTo(run.sent);
-                    assertThat(run.client.correlationIds())
-                            .isEqualTo(IntStream.range(0, run.sent.size()).boxed().toList());
-                });
+            assertThat(run.server.failures).isEmpty();
+            assertThat(run.decoded).isEqualTo(run.sent);
+            assertThat(run.client.correlationIds())
+                    .isEqualTo(IntStream.range(0, run.sent.size()).boxed().toList());
+        });
     }
 
     @Test
     void damagedRequestsCostOnlyTheirOwnConnection() {
         List<String> reasons = new ArrayList<>();
-        forEachSeed(
-                run -> {
-                    byte[] stream = run.stream();
-                    int intact = run.random.nextInt(run.sent.size());
-                    run.deliver(run.damaged(stream, intact));
+        forEachSeed(run -> {
+            byte[] stream = run.stream();
+            int intact = run.random.nextInt(run.sent.size());
+            run.deliver(run.damaged(stream, intact));
 
-                    assertThat(run.decoded.subList(0, intact))
-                            .isEqualTo(run.sent.subList(0, intact));
-                    assertThat(run.client.correlationIds().subList(0, intact))
-                            .isEqualTo(IntStream.range(0, intact).boxed().toList());
-                    run.server.onCall = Call::respond;
-                    TestClient other = run.server.connect();
-                    other.sendProduce(10);
-                    assertThat(other.frames()).hasSize(1);
-                    run.server.advance(TimeoutPolicy.STALL_TIMEOUT);
-                    assertThat(run.server.failures).doesNotContain("INTERNAL");
-                    reasons.addAll(run.server.failures);
-                });
+            assertThat(run.decoded.subList(0, intact)).isEqualTo(run.sent.subList(0, intact));
+            assertThat(run.client.correlationIds().subList(0, intact))
+                    .isEqualTo(IntStream.range(0, intact).boxed().toList());
+            run.server.onCall = Call::respond;
+            TestClient other = run.server.connect();
+            other.sendProduce(10);
+            assertThat(other.frames()).hasSize(1);
+            run.server.advance(TimeoutPolicy.STALL_TIMEOUT);
+            assertThat(run.server.failures).doesNotContain("INTERNAL");
+            reasons.addAll(run.server.failures);
+        });
         if (Long.getLong("kq.seed") == null) {
             assertThat(reasons)
                     .contains(

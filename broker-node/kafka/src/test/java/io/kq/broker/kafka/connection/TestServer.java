@@ -80,11 +80,9 @@ final class TestServer implements Authenticator, KafkaTraffic, AutoCloseable {
                                 DECODED_BYTES_MAX,
                                 INFLIGHT_BYTES_MAX,
                                 IDLE_TIMEOUT),
-                        apis().<ApiHandler<?>>map(
-                                        key ->
-                                                new ManualHandler<>(
-                                                        key,
-                                                        key.messageType.newRequest().getClass()))
+                        apis().<ApiHandler<?>>map(key ->
+                                        new ManualHandler<>(
+                                                key, key.messageType.newRequest().getClass()))
                                 .toList(),
                         this,
                         new Features(() -> 3, 2, () -> "cluster", 7),

@@ -99,10 +99,8 @@ class ClassicApisTest {
                 ApiKeys.JOIN_GROUP,
                 (version, group) -> {
                     JoinGroupRequestData request = joinRequest(group);
-                    assertGuarded(
-                            from ->
-                                    from.call(request, version, JoinGroupResponseData.class)
-                                            .errorCode());
+                    assertGuarded(from ->
+                            from.call(request, version, JoinGroupResponseData.class).errorCode());
                     JoinGroupResponseData joined =
                             wire.call(request, version, JoinGroupResponseData.class);
                     if (version >= 4) {
@@ -132,17 +130,15 @@ class ClassicApisTest {
                                             joinRequest(group).setMemberId("nobody"),
                                     Errors.INCONSISTENT_GROUP_PROTOCOL,
                                             joinRequest(group).setProtocolType("connect"));
-                    invalid.forEach(
-                            (expected, join) ->
-                                    assertThat(
-                                                    error(
-                                                            wire.call(
-                                                                            join,
-                                                                            version,
-                                                                            JoinGroupResponseData
-                                                                                    .class)
-                                                                    .errorCode()))
-                                            .isEqualTo(expected));
+                    invalid.forEach((expected, join) ->
+                            assertThat(
+                                            error(
+                                                    wire.call(
+                                                                    join,
+                                                                    version,
+                                                                    JoinGroupResponseData.class)
+                                                            .errorCode()))
+                                    .isEqualTo(expected));
                 });
     }
 
@@ -166,10 +162,8 @@ class ClassicApisTest {
                     SyncGroupRequestData request =
                             GroupWire.syncRequest(group, wire.join(joinRequest(group)));
                     request.setProtocolType("consumer").setProtocolName("range");
-                    assertGuarded(
-                            from ->
-                                    from.call(request, version, SyncGroupResponseData.class)
-                                            .errorCode());
+                    assertGuarded(from ->
+                            from.call(request, version, SyncGroupResponseData.class).errorCode());
                     SyncGroupResponseData synced =
                             wire.call(request, version, SyncGroupResponseData.class);
                     assertThat(synced.assignment()).isEqualTo(GroupWire.ASSIGNMENT);

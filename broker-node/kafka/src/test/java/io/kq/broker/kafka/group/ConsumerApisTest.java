@@ -127,10 +127,8 @@ class ConsumerApisTest {
                                 next("g", "m", 1).setTopicPartitions(owning.apply(-1)),
                                 next("g", "m", -2),
                                 next("g", "m", -3)))
-                .allSatisfy(
-                        request ->
-                                assertThat(outcome(wire, request))
-                                        .isEqualTo(Errors.INVALID_REQUEST));
+                .allSatisfy(request ->
+                        assertThat(outcome(wire, request)).isEqualTo(Errors.INVALID_REQUEST));
         assertThat(error(describe(wire, "g", 1).errorCode())).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
     }
 

@@ -74,14 +74,13 @@ class GroupAdminApisTest {
                     List<DescribeGroupsResponseData.DescribedGroup> found = describe.apply(wire);
                     String dead = (version >= 6 ? "GROUP_ID_NOT_FOUND" : "NONE") + " Dead  ";
                     assertThat(found)
-                            .extracting(
-                                    one ->
-                                            String.join(
-                                                    " ",
-                                                    error(one.errorCode()).name(),
-                                                    one.groupState(),
-                                                    one.protocolType(),
-                                                    one.protocolData()))
+                            .extracting(one ->
+                                    String.join(
+                                            " ",
+                                            error(one.errorCode()).name(),
+                                            one.groupState(),
+                                            one.protocolType(),
+                                            one.protocolData()))
                             .containsExactly(
                                     "NONE Stable consumer range",
                                     "NONE CompletingRebalance connect ",
@@ -198,11 +197,10 @@ class GroupAdminApisTest {
                                     .find("classic");
                     assertThat(refused.errorMessage() != null).isEqualTo(version >= 3);
                     assertThat(policy.auditLines())
-                            .anyMatch(
-                                    line ->
-                                            line.contains("group:" + group)
-                                                    && line.contains("DELETE")
-                                                    && line.contains("\"OK\""));
+                            .anyMatch(line ->
+                                    line.contains("group:" + group)
+                                            && line.contains("DELETE")
+                                            && line.contains("\"OK\""));
                 });
     }
 }

@@ -267,23 +267,21 @@ class OffsetApisTest {
         }
         if (version < 8) {
             return response.topics().get(0).partitions().stream()
-                    .map(
-                            p ->
-                                    new Fetched(
-                                            p.committedOffset(),
-                                            p.committedLeaderEpoch(),
-                                            p.metadata(),
-                                            error(p.errorCode())))
+                    .map(p ->
+                            new Fetched(
+                                    p.committedOffset(),
+                                    p.committedLeaderEpoch(),
+                                    p.metadata(),
+                                    error(p.errorCode())))
                     .toList();
         }
         return response.groups().get(0).topics().get(0).partitions().stream()
-                .map(
-                        p ->
-                                new Fetched(
-                                        p.committedOffset(),
-                                        p.committedLeaderEpoch(),
-                                        p.metadata(),
-                                        error(p.errorCode())))
+                .map(p ->
+                        new Fetched(
+                                p.committedOffset(),
+                                p.committedLeaderEpoch(),
+                                p.metadata(),
+                                error(p.errorCode())))
                 .toList();
     }
 

@@ -87,20 +87,18 @@ class ShareGroupApisTest {
                         .get(0);
         assertThat(described.errorCode()).isZero();
         return described.topics().stream()
-                .flatMap(
-                        topic ->
-                                topic.partitions().stream()
-                                        .map(
-                                                one ->
-                                                        topic.topicName()
-                                                                + "-"
-                                                                + one.partitionIndex()
-                                                                + " "
-                                                                + one.startOffset()
-                                                                + " "
-                                                                + one.lag()
-                                                                + " "
-                                                                + error(one.errorCode())))
+                .flatMap(topic ->
+                        topic.partitions().stream()
+                                .map(one ->
+                                        topic.topicName()
+                                                + "-"
+                                                + one.partitionIndex()
+                                                + " "
+                                                + one.startOffset()
+                                                + " "
+                                                + one.lag()
+                                                + " "
+                                                + error(one.errorCode())))
                 .toList();
     }
 
@@ -108,22 +106,17 @@ class ShareGroupApisTest {
     private void connectLeaders() {
         groups.share()
                 .offsets()
-                .useProgress(
-                        (groupId, starts) -> {
-                            Map<TopicIdPartition, ShareProgress.Position> positions =
-                                    new HashMap<>();
-                            starts.forEach(
-                                    (partition, start) ->
-                                            positions.put(
-                                                    partition,
-                                                    new ShareProgress.Position(
-                                                            start.offset(),
-                                                            0,
-                                                            start.offset() < 0
-                                                                    ? -1
-                                                                    : 10 - start.offset())));
-                            return CompletableFuture.completedFuture(positions);
-                        });
+                .useProgress((groupId, starts) -> {
+                    Map<TopicIdPartition, ShareProgress.Position> positions = new HashMap<>();
+                    starts.forEach((partition, start) ->
+                            positions.put(
+                                    partition,
+                                    new ShareProgress.Position(
+                                            start.offset(),
+                                            0,
+                                            start.offset() < 0 ? -1 : 10 - start.offset())));
+                    return CompletableFuture.completedFuture(positions);
+                });
     }
 
     @Test
@@ -252,16 +245,15 @@ class ShareGroupApisTest {
     void aPartitionThatNeverHadARecordHasNoOffsetUnlessItWasReset() {
         groups.share()
                 .offsets()
-                .useProgress(
-                        (groupId, starts) ->
-                                CompletableFuture.completedFuture(
-                                        starts.keySet().stream()
-                                                .collect(
-                                                        Collectors.toMap(
-                                                                partition -> partition,
-                                                                partition ->
-                                                                        new ShareProgress.Position(
-                                                                                0, 0, 0)))));
+                .useProgress((groupId, starts) ->
+                        CompletableFuture.completedFuture(
+                                starts.keySet().stream()
+                                        .collect(
+                                                Collectors.toMap(
+                                                        partition -> partition,
+                                                        partition ->
+                                                                new ShareProgress.Position(
+                                                                        0, 0, 0)))));
 
         alter("g", 0, "a");
 

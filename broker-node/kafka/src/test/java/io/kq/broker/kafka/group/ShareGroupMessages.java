@@ -39,11 +39,10 @@ public final class ShareGroupMessages {
             String group, String... topics) {
         List<DescribeShareGroupOffsetsRequestTopic> named =
                 Stream.of(topics)
-                        .map(
-                                topic ->
-                                        new DescribeShareGroupOffsetsRequestTopic()
-                                                .setTopicName(topic)
-                                                .setPartitions(List.of(0)))
+                        .map(topic ->
+                                new DescribeShareGroupOffsetsRequestTopic()
+                                        .setTopicName(topic)
+                                        .setPartitions(List.of(0)))
                         .toList();
         return new DescribeShareGroupOffsetsRequestData()
                 .setGroups(
@@ -75,10 +74,9 @@ public final class ShareGroupMessages {
                 .setGroupId(group)
                 .setTopics(
                         Stream.of(topics)
-                                .map(
-                                        topic ->
-                                                new DeleteShareGroupOffsetsRequestTopic()
-                                                        .setTopicName(topic))
+                                .map(topic ->
+                                        new DeleteShareGroupOffsetsRequestTopic()
+                                                .setTopicName(topic))
                                 .toList());
     }
 }

@@ -161,10 +161,9 @@ class LogAccessTest {
                 "the audit entry",
                 () ->
                         node.policy.auditLines().stream()
-                                .anyMatch(
-                                        line ->
-                                                line.contains(topic.topic() + "-0 before 0")
-                                                        && line.contains("\"OK\"")));
+                                .anyMatch(line ->
+                                        line.contains(topic.topic() + "-0 before 0")
+                                                && line.contains("\"OK\"")));
     }
 
     @Test

@@ -70,10 +70,8 @@ final class LogNode implements AutoCloseable {
     }
 
     static LogNode onDisk(Path directory) {
-        return new LogNode(
-                faults ->
-                        LogStore.open(
-                                directory, LogStoreConfig.defaults(), Clock.system(), faults));
+        return new LogNode(faults ->
+                LogStore.open(directory, LogStoreConfig.defaults(), Clock.system(), faults));
     }
 
     static LogNode inMemory(MemoryLogStore store) {
@@ -145,11 +143,10 @@ final class LogNode implements AutoCloseable {
     /** Runs a test for each version that the API's handler declares, on a new connection. */
     Stream<DynamicTest> everyVersion(ApiKeys api, BiConsumer<HandlerDriver, Short> test) {
         return connect(api).versions().stream()
-                .map(
-                        version ->
-                                DynamicTest.dynamicTest(
-                                        api.name + " v" + version,
-                                        () -> test.accept(connect(api), version)));
+                .map(version ->
+                        DynamicTest.dynamicTest(
+                                api.name + " v" + version,
+                                () -> test.accept(connect(api), version)));
     }
 
     /** Writes one batch to each of the partitions 0, 1, ..., with acks=1. */

@@ -160,12 +160,11 @@ class OffsetHandlersTest {
                 (connection, version) -> {
                     assertThat(
                                     IntStream.rangeClosed(-1, 4)
-                                            .mapToObj(
-                                                    epoch ->
-                                                            endOfEpoch(
-                                                                    connection,
-                                                                    topic.endOfEpoch(epoch, 3),
-                                                                    version)))
+                                            .mapToObj(epoch ->
+                                                    endOfEpoch(
+                                                            connection,
+                                                            topic.endOfEpoch(epoch, 3),
+                                                            version)))
                             .containsExactly(
                                     "NONE -1 -1",
                                     "NONE 0 3",
@@ -247,15 +246,14 @@ class OffsetHandlersTest {
         node.moveLeader(topic);
 
         assertThat(onLeader.activeProducers())
-                .map(
-                        one ->
-                                one.producerId()
-                                        + " "
-                                        + one.producerEpoch()
-                                        + " "
-                                        + one.lastSequence()
-                                        + " "
-                                        + one.currentTxnStartOffset())
+                .map(one ->
+                        one.producerId()
+                                + " "
+                                + one.producerEpoch()
+                                + " "
+                                + one.lastSequence()
+                                + " "
+                                + one.currentTxnStartOffset())
                 .containsExactly("7 3 1 -1");
         assertThat(onLeader.activeProducers().get(0).lastTimestamp()).isEqualTo(1001);
         assertThat(describe.get()).isEqualTo(onLeader);

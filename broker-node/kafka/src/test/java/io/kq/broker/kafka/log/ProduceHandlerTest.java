@@ -341,16 +341,15 @@ class ProduceHandlerTest {
         }
 
         assertThat(replies)
-                .map(
-                        reply ->
-                                (int)
-                                        partitions(
-                                                        HandlerDriver.response(
-                                                                reply.join(),
-                                                                LATEST,
-                                                                ProduceResponseData.class))
-                                                .get(0)
-                                                .baseOffset())
+                .map(reply ->
+                        (int)
+                                partitions(
+                                                HandlerDriver.response(
+                                                        reply.join(),
+                                                        LATEST,
+                                                        ProduceResponseData.class))
+                                        .get(0)
+                                        .baseOffset())
                 .isEqualTo(IntStream.range(0, 12).boxed().toList());
     }
 

@@ -133,12 +133,11 @@ record Requests(String topic, UUID topicId) {
         List<String> records = new ArrayList<>();
         ((MemoryRecords) partition.records())
                 .records()
-                .forEach(
-                        record ->
-                                records.add(
-                                        record.offset()
-                                                + ":"
-                                                + StandardCharsets.UTF_8.decode(record.value())));
+                .forEach(record ->
+                        records.add(
+                                record.offset()
+                                        + ":"
+                                        + StandardCharsets.UTF_8.decode(record.value())));
         return records;
     }
 }

@@ -109,9 +109,8 @@ class TransactionHandlersTest {
 
     private CompletableFuture<Void> end(int number, int epoch, boolean commit) {
         return node.operations
-                .markers(
-                        (nodeId, partition, marker, epochBumped, timeout) ->
-                                CompletableFuture.failedFuture(new AssertionError("led here")))
+                .markers((nodeId, partition, marker, epochBumped, timeout) ->
+                        CompletableFuture.failedFuture(new AssertionError("led here")))
                 .write(
                         new TopicIdPartition(topic.topicId(), 0),
                         new TransactionMarker(PRODUCER, (short) epoch, commit, number),

@@ -109,13 +109,11 @@ public final class HandlerDriver implements KafkaConnection {
                 new Request<>(body, decoded, sentVersion, sizeBytes, context, this);
         return CompletableFuture.supplyAsync(() -> typed.handle(request), EVENT_LOOP)
                 .thenCompose(stage -> stage)
-                .exceptionally(
-                        failure ->
-                                typed.rejected(
-                                        request,
-                                        ErrorMapping.rejectionIn(failure)
-                                                .orElseThrow(
-                                                        () -> new CompletionException(failure))));
+                .exceptionally(failure ->
+                        typed.rejected(
+                                request,
+                                ErrorMapping.rejectionIn(failure)
+                                        .orElseThrow(() -> new CompletionException(failure))));
     }
 
     /** Encodes a reply's body, closes its records, and decodes it. */

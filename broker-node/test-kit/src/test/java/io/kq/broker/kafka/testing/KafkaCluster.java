@@ -226,10 +226,9 @@ public final class KafkaCluster implements AutoCloseable {
     public Stream<DynamicTest> everyVersion(ApiKeys api, VersionTest test) {
         try (RawKafkaClient client = connect()) {
             return client.versions(api).stream()
-                    .map(
-                            version ->
-                                    DynamicTest.dynamicTest(
-                                            api.name + " v" + version, () -> run(test, version)));
+                    .map(version ->
+                            DynamicTest.dynamicTest(
+                                    api.name + " v" + version, () -> run(test, version)));
         }
     }
 

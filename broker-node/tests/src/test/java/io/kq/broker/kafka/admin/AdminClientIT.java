@@ -341,9 +341,8 @@ class AdminClientIT {
                         listener,
                         "advertised.listeners",
                         listener)
-                .forEach(
-                        (name, value) ->
-                                assertThat(config.get(name).value()).as(name).isEqualTo(value));
+                .forEach((name, value) ->
+                        assertThat(config.get(name).value()).as(name).isEqualTo(value));
 
         alter(broker, OpType.SET, "message.max.bytes", "2000000").get();
         assertThat(configs(broker).get("message.max.bytes").source())

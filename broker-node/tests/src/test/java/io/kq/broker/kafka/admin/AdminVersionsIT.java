@@ -469,15 +469,13 @@ class AdminVersionsIT {
                                             Requests.feature(
                                                     UpdateFeaturesHandler.FEATURE, latest + 1),
                                             Requests.feature("metadata.version", latest)))
-                            .extracting(
-                                    request ->
-                                            Errors.forCode(
-                                                    client.call(
-                                                                    request,
-                                                                    version,
-                                                                    UpdateFeaturesResponseData
-                                                                            .class)
-                                                            .errorCode()))
+                            .extracting(request ->
+                                    Errors.forCode(
+                                            client.call(
+                                                            request,
+                                                            version,
+                                                            UpdateFeaturesResponseData.class)
+                                                    .errorCode()))
                             .containsExactly(
                                     Errors.NONE,
                                     Errors.INVALID_UPDATE_VERSION,

@@ -233,10 +233,8 @@ class TopicDefaultsIT {
                         .setName("brief")
                         .putAllConfigs(brief.configs())
                         .build();
-        assertThatThrownBy(
-                        () ->
-                                TopicServiceGrpc.newBlockingStub(cluster.channel(1))
-                                        .createTopic(overGrpc))
+        assertThatThrownBy(() ->
+                        TopicServiceGrpc.newBlockingStub(cluster.channel(1)).createTopic(overGrpc))
                 .hasMessageContaining(conflict);
         assertFails(alter(topic, OpType.SET, "max.compaction.lag.ms", "1000"), invalid, conflict);
 

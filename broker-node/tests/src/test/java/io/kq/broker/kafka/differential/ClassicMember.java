@@ -77,13 +77,12 @@ final class ClassicMember {
         byte[] subscription =
                 MessageUtil.toVersionPrefixedBytes(
                         (short) 0, new ConsumerProtocolSubscription().setTopics(topics));
-        protocols.forEach(
-                protocol ->
-                        request.protocols()
-                                .add(
-                                        new JoinGroupRequestProtocol()
-                                                .setName(protocol)
-                                                .setMetadata(subscription)));
+        protocols.forEach(protocol ->
+                request.protocols()
+                        .add(
+                                new JoinGroupRequestProtocol()
+                                        .setName(protocol)
+                                        .setMetadata(subscription)));
         return request;
     }
 

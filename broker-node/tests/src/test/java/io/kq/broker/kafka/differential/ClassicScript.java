@@ -331,17 +331,15 @@ final class ClassicScript {
                 joiner.heartbeat());
         for (ClassicMember member : members) {
             member.heartbeat("after a conversion");
-            member.partitions.forEach(
-                    partition ->
-                            offsets.commit("after a conversion", member.sender(), a, partition));
+            member.partitions.forEach(partition ->
+                    offsets.commit("after a conversion", member.sender(), a, partition));
         }
         offsets.fetch("after a conversion", List.of(a, b));
-        members.forEach(
-                member ->
-                        offsets.commit(
-                                "after a conversion, of a partition that it does not own",
-                                member.sender(),
-                                b,
-                                0));
+        members.forEach(member ->
+                offsets.commit(
+                        "after a conversion, of a partition that it does not own",
+                        member.sender(),
+                        b,
+                        0));
     }
 }

@@ -131,10 +131,8 @@ final class Comparison {
 
     List<KnownDifference> unusedEntries() {
         return known.stream()
-                .filter(
-                        entry ->
-                                used.values().stream()
-                                        .noneMatch(entries -> entries.contains(entry)))
+                .filter(entry ->
+                        used.values().stream().noneMatch(entries -> entries.contains(entry)))
                 .toList();
     }
 
@@ -148,14 +146,13 @@ final class Comparison {
                 + kq.size()
                 + " seeds. Seeds per entry: "
                 + known.stream()
-                        .map(
-                                entry ->
-                                        "line "
-                                                + entry.line()
-                                                + ": "
-                                                + used.values().stream()
-                                                        .filter(entries -> entries.contains(entry))
-                                                        .count())
+                        .map(entry ->
+                                "line "
+                                        + entry.line()
+                                        + ": "
+                                        + used.values().stream()
+                                                .filter(entries -> entries.contains(entry))
+                                                .count())
                         .collect(joining(", "));
     }
 
@@ -163,18 +160,14 @@ final class Comparison {
     Map<Long, List<Step>> sample(int seedsPerScript) {
         Map<Long, List<Step>> sample = new TreeMap<>();
         Set<KnownDifference> covered = new HashSet<>();
-        used.forEach(
-                (seed, entries) -> {
-                    Script script = Script.of(seed);
-                    long taken =
-                            sample.keySet().stream()
-                                    .filter(other -> Script.of(other) == script)
-                                    .count();
-                    if (script != Script.EXPIRY
-                            && (covered.addAll(entries) || taken < seedsPerScript)) {
-                        sample.put(seed, kafka.get(seed));
-                    }
-                });
+        used.forEach((seed, entries) -> {
+            Script script = Script.of(seed);
+            long taken =
+                    sample.keySet().stream().filter(other -> Script.of(other) == script).count();
+            if (script != Script.EXPIRY && (covered.addAll(entries) || taken < seedsPerScript)) {
+                sample.put(seed, kafka.get(seed));
+            }
+        });
         return sample;
     }
 }

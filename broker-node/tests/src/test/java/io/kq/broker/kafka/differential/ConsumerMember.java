@@ -174,15 +174,10 @@ final class ConsumerMember {
             assignment = new TreeSet<>();
             response.assignment()
                     .topicPartitions()
-                    .forEach(
-                            topic ->
-                                    topic.partitions()
-                                            .forEach(
-                                                    partition ->
-                                                            assignment.add(
-                                                                    key(
-                                                                            topic.topicId(),
-                                                                            partition))));
+                    .forEach(topic ->
+                            topic.partitions()
+                                    .forEach(partition ->
+                                            assignment.add(key(topic.topicId(), partition))));
         }
         hasNewAssignment |= !assignment.equals(before);
         return exchange;

@@ -118,11 +118,9 @@ final class ConsumerScript {
             response.addProperty("changesEpochDuringRevocation", true);
         }
         if (members.stream()
-                .anyMatch(
-                        other ->
-                                other != member
-                                        && !Collections.disjoint(
-                                                other.consuming(), member.assignment))) {
+                .anyMatch(other ->
+                        other != member
+                                && !Collections.disjoint(other.consuming(), member.assignment))) {
             response.addProperty("assignsPartitionInUse", true);
         }
     }
@@ -136,18 +134,12 @@ final class ConsumerScript {
         int version = session.between(9, 10);
         List<OffsetCommitRequestTopic> all =
                 topics.stream()
-                        .map(
-                                topic ->
-                                        Offsets.topic(
-                                                topic,
-                                                member
-                                                        .partitionsOf(topic, member.consuming())
-                                                        .stream()
-                                                        .map(
-                                                                partition ->
-                                                                        Offsets.offset(
-                                                                                partition, 1))
-                                                        .toList()))
+                        .map(topic ->
+                                Offsets.topic(
+                                        topic,
+                                        member.partitionsOf(topic, member.consuming()).stream()
+                                                .map(partition -> Offsets.offset(partition, 1))
+                                                .toList()))
                         .toList();
         Exchange exchange =
                 session.send(Offsets.commitRequest(member.sender(), version, all), version);

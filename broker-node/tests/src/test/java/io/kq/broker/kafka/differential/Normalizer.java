@@ -110,13 +110,12 @@ final class Normalizer {
     JsonObject message(Object message) {
         JsonObject json = new JsonObject();
         DEFAULTS.get(message.getClass())
-                .forEach(
-                        (field, fallback) -> {
-                            Object value = read(field, message);
-                            if (!Objects.deepEquals(value, fallback.orElse(null))) {
-                                json.add(field.getName(), value(field.getName(), value));
-                            }
-                        });
+                .forEach((field, fallback) -> {
+                    Object value = read(field, message);
+                    if (!Objects.deepEquals(value, fallback.orElse(null))) {
+                        json.add(field.getName(), value(field.getName(), value));
+                    }
+                });
         return json;
     }
 

@@ -94,12 +94,10 @@ record Offsets(Session session, String group) {
                             topics == null
                                     ? null
                                     : topics.stream()
-                                            .map(
-                                                    topic ->
-                                                            new OffsetFetchRequestTopic()
-                                                                    .setName(topic.name())
-                                                                    .setPartitionIndexes(
-                                                                            indexes(topic)))
+                                            .map(topic ->
+                                                    new OffsetFetchRequestTopic()
+                                                            .setName(topic.name())
+                                                            .setPartitionIndexes(indexes(topic)))
                                             .toList());
         }
         return new OffsetFetchRequestData()
@@ -116,18 +114,16 @@ record Offsets(Session session, String group) {
                                                 topics == null
                                                         ? null
                                                         : topics.stream()
-                                                                .map(
-                                                                        topic ->
-                                                                                new OffsetFetchRequestTopics()
-                                                                                        .setName(
-                                                                                                topic
-                                                                                                        .name())
-                                                                                        .setTopicId(
-                                                                                                topic
-                                                                                                        .id())
-                                                                                        .setPartitionIndexes(
-                                                                                                indexes(
-                                                                                                        topic)))
+                                                                .map(topic ->
+                                                                        new OffsetFetchRequestTopics()
+                                                                                .setName(
+                                                                                        topic
+                                                                                                .name())
+                                                                                .setTopicId(
+                                                                                        topic.id())
+                                                                                .setPartitionIndexes(
+                                                                                        indexes(
+                                                                                                topic)))
                                                                 .toList())));
     }
 

@@ -42,10 +42,8 @@ final class PendingCommits {
     void onCommit(Exchange commit) {
         List<Integer> accepted =
                 commit.as(OffsetCommitResponseData.class).topics().stream()
-                        .filter(
-                                one ->
-                                        topic.name().equals(one.name())
-                                                || topic.id().equals(one.topicId()))
+                        .filter(one ->
+                                topic.name().equals(one.name()) || topic.id().equals(one.topicId()))
                         .flatMap(one -> one.partitions().stream())
                         .filter(one -> one.errorCode() == 0)
                         .map(one -> one.partitionIndex())
@@ -56,10 +54,8 @@ final class PendingCommits {
                         .filter(one -> topic.name().equals(one.name()))
                         .flatMap(one -> one.partitions().stream())
                         .filter(one -> accepted.contains(one.partitionIndex()))
-                        .forEach(
-                                one ->
-                                        laterOffsets.put(
-                                                one.partitionIndex(), one.committedOffset()));
+                        .forEach(one ->
+                                laterOffsets.put(one.partitionIndex(), one.committedOffset()));
     }
 
     /**

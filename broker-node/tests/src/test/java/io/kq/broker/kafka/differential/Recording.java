@@ -33,17 +33,15 @@ final class Recording {
                                 new GZIPInputStream(Files.newInputStream(file)), UTF_8))) {
             reader.lines()
                     .map(line -> line.split("\t", 3))
-                    .forEach(
-                            fields ->
-                                    seeds.computeIfAbsent(
-                                                    Long.parseLong(fields[0]),
-                                                    seed -> new ArrayList<>())
-                                            .add(
-                                                    new Step(
-                                                            fields[1],
-                                                            "",
-                                                            JsonParser.parseString(fields[2])
-                                                                    .getAsJsonObject())));
+                    .forEach(fields ->
+                            seeds.computeIfAbsent(
+                                            Long.parseLong(fields[0]), seed -> new ArrayList<>())
+                                    .add(
+                                            new Step(
+                                                    fields[1],
+                                                    "",
+                                                    JsonParser.parseString(fields[2])
+                                                            .getAsJsonObject())));
         }
         return seeds;
     }

@@ -62,10 +62,8 @@ record Topic(String name, Uuid id, int partitions) {
         // The lists of all configs have their own tests.
         created.as(CreateTopicsResponseData.class)
                 .topics()
-                .forEach(
-                        result ->
-                                result.configs()
-                                        .removeIf(config -> !all.containsKey(config.name())));
+                .forEach(result ->
+                        result.configs().removeIf(config -> !all.containsKey(config.name())));
         session.record("of a new topic", created);
         Topic topic = new Topic(name, id, partitions);
         topic.awaitServed(session);
@@ -79,10 +77,8 @@ record Topic(String name, Uuid id, int partitions) {
                         .setName(name)
                         .setNumPartitions(partitions)
                         .setReplicationFactor((short) 1);
-        configs.forEach(
-                (key, value) ->
-                        topic.configs()
-                                .add(new CreatableTopicConfig().setName(key).setValue(value)));
+        configs.forEach((key, value) ->
+                topic.configs().add(new CreatableTopicConfig().setName(key).setValue(value)));
         CreateTopicsRequestData request = new CreateTopicsRequestData().setTimeoutMs(30_000);
         request.topics().add(topic);
         return request;

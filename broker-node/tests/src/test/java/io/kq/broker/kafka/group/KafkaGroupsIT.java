@@ -134,11 +134,9 @@ class KafkaGroupsIT {
     @TestFactory
     Stream<DynamicTest> membersShareATopicAndTakeOverFromOneThatLeaves() {
         return revocationsByProtocol().entrySet().stream()
-                .map(
-                        one ->
-                                DynamicTest.dynamicTest(
-                                        one.getKey(),
-                                        () -> rebalance(one.getKey(), one.getValue())));
+                .map(one ->
+                        DynamicTest.dynamicTest(
+                                one.getKey(), () -> rebalance(one.getKey(), one.getValue())));
     }
 
     private static void rebalance(String protocol, int revoked) throws Exception {
@@ -181,12 +179,11 @@ class KafkaGroupsIT {
         assertThat(overGrpc.getSummary().getProtocolType()).isEqualTo("consumer");
         assertThat(overGrpc.getMembersList())
                 .hasSize(2)
-                .allSatisfy(
-                        member -> {
-                            assertThat(member.getTopicsList()).containsExactly(group);
-                            assertThat(member.getAssignedList()).hasSize(PARTITIONS / 2);
-                            assertThat(member.getClientHost()).isEqualTo("/127.0.0.1");
-                        });
+                .allSatisfy(member -> {
+                    assertThat(member.getTopicsList()).containsExactly(group);
+                    assertThat(member.getAssignedList()).hasSize(PARTITIONS / 2);
+                    assertThat(member.getClientHost()).isEqualTo("/127.0.0.1");
+                });
         assertThatThrownBy(() -> admin.deleteConsumerGroups(List.of(group)).all().get())
                 .hasCauseInstanceOf(GroupNotEmptyException.class);
     }

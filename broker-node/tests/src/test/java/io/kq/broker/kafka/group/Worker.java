@@ -169,11 +169,9 @@ final class Worker implements AutoCloseable {
             members.forEach(
                     member -> names.put(member.memberId(), new String(member.metadata(), UTF_8)));
             Map<String, ByteBuffer> assignments = new HashMap<>();
-            names.forEach(
-                    (id, own) ->
-                            assignments.put(
-                                    id,
-                                    UTF_8.encode(own + " of " + new TreeSet<>(names.values()))));
+            names.forEach((id, own) ->
+                    assignments.put(
+                            id, UTF_8.encode(own + " of " + new TreeSet<>(names.values()))));
             return assignments;
         }
 

@@ -211,13 +211,8 @@ class KafkaClientsIT {
                                 + " "
                                 + Arrays.toString(record.value()));
         record.headers()
-                .forEach(
-                        header ->
-                                text.append(
-                                        " "
-                                                + header.key()
-                                                + "="
-                                                + Arrays.toString(header.value())));
+                .forEach(header ->
+                        text.append(" " + header.key() + "=" + Arrays.toString(header.value())));
         return text.toString();
     }
 

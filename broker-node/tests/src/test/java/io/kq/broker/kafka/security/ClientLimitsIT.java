@@ -111,10 +111,8 @@ class ClientLimitsIT {
                 assertThat(create(client, "here-kafka" + suffix, 1, 7).topics())
                         .allMatch(result -> result.errorCode() == 0);
                 assertThat(create(client, "there-kafka" + suffix, 1, 7).topics())
-                        .allMatch(
-                                result ->
-                                        result.errorCode()
-                                                == Errors.TOPIC_AUTHORIZATION_FAILED.code());
+                        .allMatch(result ->
+                                result.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code());
             }
         }
     }
@@ -146,10 +144,8 @@ class ClientLimitsIT {
                                 "request_percentage",
                                 "controller_mutation_rate",
                                 "unknown")
-                        .map(
-                                one ->
-                                        new ClientQuotaAlteration.Op(
-                                                one, one.equals(key) ? value : null))
+                        .map(one ->
+                                new ClientQuotaAlteration.Op(one, one.equals(key) ? value : null))
                         .toList();
         root.alterClientQuotas(
                         List.of(
@@ -196,12 +192,9 @@ class ClientLimitsIT {
             assertThat(throttled.throttleTimeMs()).isGreaterThan(rejected.throttleTimeMs());
 
             var topics = TopicServiceGrpc.newBlockingStub(cluster.grpcAs(0, "ivan"));
-            assertThatThrownBy(
-                            () ->
-                                    topics.deleteTopic(
-                                            DeleteTopicRequest.newBuilder()
-                                                    .setName("first")
-                                                    .build()))
+            assertThatThrownBy(() ->
+                            topics.deleteTopic(
+                                    DeleteTopicRequest.newBuilder().setName("first").build()))
                     .hasMessageContaining("controller_mutation_rate=0.001");
         } finally {
             setOnly("ivan", "", null);

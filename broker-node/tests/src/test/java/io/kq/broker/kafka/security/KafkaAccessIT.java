@@ -107,13 +107,12 @@ class KafkaAccessIT {
                 acls.add(TestPolicy.acl(allowedUser(row), need.operation(), need.resource()));
                 row.needs().stream()
                         .filter(missing -> !missing.equals(need))
-                        .forEach(
-                                missing ->
-                                        acls.add(
-                                                TestPolicy.acl(
-                                                        userWithout(row, missing),
-                                                        need.operation(),
-                                                        need.resource())));
+                        .forEach(missing ->
+                                acls.add(
+                                        TestPolicy.acl(
+                                                userWithout(row, missing),
+                                                need.operation(),
+                                                need.resource())));
             }
         }
         cluster.add(acls);

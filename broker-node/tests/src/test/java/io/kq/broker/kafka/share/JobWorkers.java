@@ -78,10 +78,9 @@ final class JobWorkers implements AutoCloseable {
     /** A Kafka client's count for all its connections. */
     static long total(Map<MetricName, ? extends Metric> metrics, String name) {
         return metrics.values().stream()
-                .filter(
-                        metric ->
-                                metric.metricName().name().equals(name)
-                                        && !metric.metricName().tags().containsKey("node-id"))
+                .filter(metric ->
+                        metric.metricName().name().equals(name)
+                                && !metric.metricName().tags().containsKey("node-id"))
                 .mapToLong(metric -> ((Number) metric.metricValue()).longValue())
                 .sum();
     }

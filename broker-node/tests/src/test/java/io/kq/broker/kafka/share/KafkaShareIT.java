@@ -213,27 +213,20 @@ class KafkaShareIT {
                     "all records are accepted",
                     () -> {
                         List.of(first, second)
-                                .forEach(
-                                        one ->
-                                                one.poll(POLL)
-                                                        .forEach(
-                                                                record ->
-                                                                        offsets.add(
-                                                                                record.offset())));
+                                .forEach(one ->
+                                        one.poll(POLL)
+                                                .forEach(record -> offsets.add(record.offset())));
                         return offsets.size() >= 1_000 && progress("shared").startOffset() == 1_000;
                     });
         }
         assertThat(offsets).hasSize(1_000).doesNotHaveDuplicates();
         assertThat(progress("shared").lag()).contains(0L);
         assertThat(readFirst(ShareStateTopic.NAME, 3)).allMatch(record -> record.key() != null);
-        assertThatThrownBy(
-                        () ->
-                                producer.send(
-                                                new ProducerRecord<>(
-                                                        ShareStateTopic.NAME,
-                                                        bytes("k"),
-                                                        bytes("v")))
-                                        .get())
+        assertThatThrownBy(() ->
+                        producer.send(
+                                        new ProducerRecord<>(
+                                                ShareStateTopic.NAME, bytes("k"), bytes("v")))
+                                .get())
                 .hasCauseInstanceOf(InvalidTopicException.class);
     }
 
@@ -514,10 +507,9 @@ class KafkaShareIT {
             slow.acknowledge(first);
             assertThat(slow.commitSync().values())
                     .singleElement()
-                    .satisfies(
-                            error ->
-                                    assertThat(error)
-                                            .containsInstanceOf(InvalidRecordStateException.class));
+                    .satisfies(error ->
+                            assertThat(error)
+                                    .containsInstanceOf(InvalidRecordStateException.class));
             other.acknowledge(second);
             assertThat(other.commitSync().values()).containsExactly(Optional.empty());
         }

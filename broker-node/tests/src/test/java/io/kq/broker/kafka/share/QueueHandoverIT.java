@@ -103,13 +103,8 @@ class QueueHandoverIT {
             byKey(workers).forEach(QueueHandoverIT::assertSequential);
             long repeated =
                     byKey(workers).stream()
-                            .mapToLong(
-                                    runs ->
-                                            runs.size()
-                                                    - runs.stream()
-                                                            .map(Run::offset)
-                                                            .distinct()
-                                                            .count())
+                            .mapToLong(runs ->
+                                    runs.size() - runs.stream().map(Run::offset).distinct().count())
                             .sum();
             System.out.println(
                     client
@@ -244,16 +239,13 @@ class QueueHandoverIT {
                 "jobs of every key: " + event,
                 () ->
                         byKey(workers).stream()
-                                        .filter(
-                                                runs ->
-                                                        runs.stream()
-                                                                        .filter(
-                                                                                run ->
-                                                                                        run
-                                                                                                        .startNanos()
-                                                                                                > afterNanos)
-                                                                        .count()
-                                                                >= 3)
+                                        .filter(runs ->
+                                                runs.stream()
+                                                                .filter(run ->
+                                                                        run.startNanos()
+                                                                                > afterNanos)
+                                                                .count()
+                                                        >= 3)
                                         .count()
                                 == KEYS);
         long pauseNanos = 0;

@@ -229,17 +229,15 @@ class ScheduledJobsIT {
         assertThat(offset(queue, OffsetSpec.earliest())).isZero();
         assertThat(admin.describeHolds("undelayed").join())
                 .singleElement()
-                .satisfies(
-                        hold -> {
-                            assertThat(hold.kind() + " " + hold.name())
-                                    .isEqualTo("share_group undelayed");
-                            assertThat(hold.offset()).hasValue(0);
-                            assertThat(hold.bytes()).isBetween((long) LARGE, LARGE + 200L);
-                            assertThat(hold.release())
-                                    .isEqualTo(
-                                            "kq groups --delete-offsets --group undelayed --topic"
-                                                    + " undelayed");
-                        });
+                .satisfies(hold -> {
+                    assertThat(hold.kind() + " " + hold.name()).isEqualTo("share_group undelayed");
+                    assertThat(hold.offset()).hasValue(0);
+                    assertThat(hold.bytes()).isBetween((long) LARGE, LARGE + 200L);
+                    assertThat(hold.release())
+                            .isEqualTo(
+                                    "kq groups --delete-offsets --group undelayed --topic"
+                                            + " undelayed");
+                });
 
         kafkaAdmin.deleteShareGroupOffsets(queue.name(), Set.of(queue.name())).all().get();
         eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) == 1);
@@ -514,12 +512,10 @@ class ScheduledJobsIT {
                 "the warning with its remedy",
                 () ->
                         admin.healthReport().join().findings().stream()
-                                .anyMatch(
-                                        finding ->
-                                                finding.code().equals("jobs_fill_partition")
-                                                        && finding.toString()
-                                                                .contains(
-                                                                        "share.retention.holders=none")));
+                                .anyMatch(finding ->
+                                        finding.code().equals("jobs_fill_partition")
+                                                && finding.toString()
+                                                        .contains("share.retention.holders=none")));
 
         queue.configure(ConfigResource.topic(queue.name()), "share.retention.holders=none");
         eventually("the deletion", () -> offset(queue, OffsetSpec.earliest()) > 0);
@@ -651,11 +647,10 @@ class ScheduledJobsIT {
     private static Path firstObjectOf(JobQueue queue) throws IOException {
         String topicId = admin.describeTopic(queue.name()).join().topicId().toString();
         try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
-            return files.filter(
-                            file ->
-                                    file.toString().contains(topicId)
-                                            && Files.isRegularFile(file)
-                                            && file.toFile().length() > LARGE)
+            return files.filter(file ->
+                            file.toString().contains(topicId)
+                                    && Files.isRegularFile(file)
+                                    && file.toFile().length() > LARGE)
                     .sorted()
                     .findFirst()
                     .orElseThrow();

@@ -120,11 +120,10 @@ class KafkaToolsIT {
         assertThat(described.get(0)).contains("PartitionCount: 3 ReplicationFactor: 1");
         assertThat(described.subList(1, described.size()))
                 .hasSize(3)
-                .allMatch(
-                        line ->
-                                line.matches(
-                                        "Topic: first_topic Partition: \\d Leader: (\\d) Replicas:"
-                                                + " \\1 Isr: \\1 .*"));
+                .allMatch(line ->
+                        line.matches(
+                                "Topic: first_topic Partition: \\d Leader: (\\d) Replicas:"
+                                        + " \\1 Isr: \\1 .*"));
 
         produce("-topic first_topic", "hello pavan", "execute order 676", "message complete");
         produce("-topic first_topic --producer-property acks=all", "hello kakarot");

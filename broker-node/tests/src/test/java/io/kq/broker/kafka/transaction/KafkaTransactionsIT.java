@@ -75,10 +75,9 @@ class KafkaTransactionsIT {
             producer.commitTransaction();
             write(producer, "outcomes", List.of("aborted", "aborted"));
             assertThat(admin.listTransactions().all().get())
-                    .anyMatch(
-                            one ->
-                                    one.transactionalId().equals("outcomes")
-                                            && one.state() == TransactionState.ONGOING);
+                    .anyMatch(one ->
+                            one.transactionalId().equals("outcomes")
+                                    && one.state() == TransactionState.ONGOING);
             producer.abortTransaction();
             write(producer, "outcomes", List.of("c", "d"));
             producer.commitTransaction();
@@ -201,13 +200,12 @@ class KafkaTransactionsIT {
                     CloseOptions.groupMembershipOperation(
                             CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
 
-            assertThatThrownBy(
-                            () ->
-                                    producer.sendOffsetsToTransaction(
-                                            Map.of(
-                                                    new TopicPartition("left-in", 0),
-                                                    new OffsetAndMetadata(1)),
-                                            former))
+            assertThatThrownBy(() ->
+                            producer.sendOffsetsToTransaction(
+                                    Map.of(
+                                            new TopicPartition("left-in", 0),
+                                            new OffsetAndMetadata(1)),
+                                    former))
                     .isInstanceOf(CommitFailedException.class);
             producer.abortTransaction();
         }

@@ -123,10 +123,9 @@ class ProducerApisTest {
                                     new TransactionMarker(
                                             zombie.producerId(), (short) 1, false, 1));
                     assertThat(node.policy.auditLines())
-                            .anyMatch(
-                                    line ->
-                                            line.contains("transactional_id:" + id)
-                                                    && line.contains("change"));
+                            .anyMatch(line ->
+                                    line.contains("transactional_id:" + id)
+                                            && line.contains("change"));
                     if (version >= 3) {
                         InitProducerIdRequestData recover =
                                 TransactionMessages.init(id).setProducerId(zombie.producerId());

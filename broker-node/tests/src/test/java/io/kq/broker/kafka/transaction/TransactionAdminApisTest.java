@@ -48,11 +48,10 @@ class TransactionAdminApisTest {
                 .transactionStates()
                 .stream()
                 .filter(one -> one.transactionalId().startsWith(prefix))
-                .map(
-                        one ->
-                                one.transactionalId().substring(prefix.length())
-                                        + " "
-                                        + one.transactionState())
+                .map(one ->
+                        one.transactionalId().substring(prefix.length())
+                                + " "
+                                + one.transactionState())
                 .toList();
     }
 
@@ -172,11 +171,10 @@ class TransactionAdminApisTest {
     @Test
     void listsMoreIdsThanOnePageHolds() {
         IntStream.range(0, 1_001)
-                .mapToObj(
-                        i ->
-                                node.requests()
-                                        .writes()
-                                        .init(wire.context(), "many-" + i, 1_000, Optional.empty()))
+                .mapToObj(i ->
+                        node.requests()
+                                .writes()
+                                .init(wire.context(), "many-" + i, 1_000, Optional.empty()))
                 .toList()
                 .forEach(CompletableFuture::join);
 

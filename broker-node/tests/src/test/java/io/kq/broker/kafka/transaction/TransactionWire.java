@@ -39,11 +39,10 @@ record TransactionWire(List<ApiHandler<?>> handlers, RequestContext context) {
 
     Stream<DynamicTest> everyVersion(ApiKeys api, VersionTest test) {
         return driver(api.id).versions().stream()
-                .map(
-                        version ->
-                                DynamicTest.dynamicTest(
-                                        api.name + " v" + version,
-                                        () -> test.run(version, api.name + "-" + version)));
+                .map(version ->
+                        DynamicTest.dynamicTest(
+                                api.name + " v" + version,
+                                () -> test.run(version, api.name + "-" + version)));
     }
 
     <R extends ApiMessage> R call(ApiMessage request, int version, Class<R> type) {

@@ -82,13 +82,12 @@ class SchemaValidationIT {
 
     private List<ProduceResult> produce(String topic, List<List<Record>> batches) {
         ProduceOnceRequest.Builder request = ProduceOnceRequest.newBuilder();
-        batches.forEach(
-                batch ->
-                        request.addBatchesBuilder()
-                                .setTopic(topic)
-                                .setTimeoutMs(30_000)
-                                .getPlainBuilder()
-                                .addAllRecords(batch));
+        batches.forEach(batch ->
+                request.addBatchesBuilder()
+                        .setTopic(topic)
+                        .setTimeoutMs(30_000)
+                        .getPlainBuilder()
+                        .addAllRecords(batch));
         return LogServiceGrpc.newBlockingStub(cluster.channel(0))
                 .produceOnce(request.build())
                 .getResultsList();
@@ -127,11 +126,10 @@ class SchemaValidationIT {
                         "order",
                         Stream.of(known, fresh, known, unknown, known).map(List::of).toList());
         assertThat(results)
-                .extracting(
-                        result ->
-                                result.hasError()
-                                        ? result.getError().getReason()
-                                        : Long.toString(result.getBaseOffset()))
+                .extracting(result ->
+                        result.hasError()
+                                ? result.getError().getReason()
+                                : Long.toString(result.getBaseOffset()))
                 .containsExactly("1", "2", "3", "INVALID_RECORD", "4");
     }
 
@@ -227,9 +225,8 @@ class SchemaValidationIT {
                                                                 ConfigResource.Type.TOPIC, topic),
                                                         List.of(expire)))
                                         .all()))
-                .allSatisfy(
-                        change ->
-                                assertThatThrownBy(change::get)
-                                        .hasMessageContaining("stores the schema registry"));
+                .allSatisfy(change ->
+                        assertThatThrownBy(change::get)
+                                .hasMessageContaining("stores the schema registry"));
     }
 }

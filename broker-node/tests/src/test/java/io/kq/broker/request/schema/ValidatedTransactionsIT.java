@@ -97,11 +97,9 @@ class ValidatedTransactionsIT {
         int known = register(topic);
         int unseen = register(topic);
         return IntStream.range(0, BATCHES)
-                .mapToObj(
-                        i ->
-                                WireFormat.frame(
-                                        i % 3 == 1 ? unseen : known,
-                                        new byte[] {(byte) (first + i)}))
+                .mapToObj(i ->
+                        WireFormat.frame(
+                                i % 3 == 1 ? unseen : known, new byte[] {(byte) (first + i)}))
                 .toList();
     }
 
@@ -118,12 +116,8 @@ class ValidatedTransactionsIT {
                     "every transaction has ended",
                     () -> {
                         consumer.poll(Duration.ofMillis(50))
-                                .forEach(
-                                        record ->
-                                                numbers.add(
-                                                        (int)
-                                                                record.value()[
-                                                                        WireFormat.HEADER_BYTES]));
+                                .forEach(record ->
+                                        numbers.add((int) record.value()[WireFormat.HEADER_BYTES]));
                         return consumer.position(partition) >= end;
                     });
         }

@@ -50,14 +50,10 @@ public final class AclCalls {
                         .setValidateOnly(validateOnly)
                         .build();
         return requireHosts(bindings.stream().map(AclBinding::host))
-                .thenCompose(
-                        supported ->
-                                calls.call(
-                                        AclServiceGrpc.getCreateAclsMethod(), request, requestId))
-                .thenApply(
-                        response ->
-                                new AclsCreated(
-                                        response.getCreatedCount(), response.getWarningsList()));
+                .thenCompose(supported ->
+                        calls.call(AclServiceGrpc.getCreateAclsMethod(), request, requestId))
+                .thenApply(response ->
+                        new AclsCreated(response.getCreatedCount(), response.getWarningsList()));
     }
 
     /** What {@code KqAdmin.deleteAcls} says. */
@@ -76,10 +72,8 @@ public final class AclCalls {
                         .setValidateOnly(validateOnly)
                         .build();
         return requireHosts(filters.stream().flatMap(filter -> filter.host().stream()))
-                .thenCompose(
-                        supported ->
-                                calls.call(
-                                        AclServiceGrpc.getDeleteAclsMethod(), request, requestId))
+                .thenCompose(supported ->
+                        calls.call(AclServiceGrpc.getDeleteAclsMethod(), request, requestId))
                 .thenApply(response -> bindings(response.getDeletedList()));
     }
 
@@ -97,23 +91,16 @@ public final class AclCalls {
                         .build();
         // A node before 0.3.0 ignores the host of a filter.
         return list(request, new ArrayList<>())
-                .thenApply(
-                        found ->
-                                found.stream()
-                                        .filter(
-                                                acl ->
-                                                        filters.isEmpty()
-                                                                || filters.stream()
-                                                                        .anyMatch(
-                                                                                filter ->
-                                                                                        filter.host()
-                                                                                                .orElse(
-                                                                                                        acl
-                                                                                                                .host())
-                                                                                                .equals(
-                                                                                                        acl
-                                                                                                                .host())))
-                                        .toList());
+                .thenApply(found ->
+                        found.stream()
+                                .filter(acl ->
+                                        filters.isEmpty()
+                                                || filters.stream()
+                                                        .anyMatch(filter ->
+                                                                filter.host()
+                                                                        .orElse(acl.host())
+                                                                        .equals(acl.host())))
+                                .toList());
     }
 
     /** A node before 0.3.0 ignores the host, and would create or delete ACLs for all hosts. */
@@ -132,30 +119,28 @@ public final class AclCalls {
         return calls.call(
                         AclServiceGrpc.getListAclsMethod(),
                         ListAclsRequest.newBuilder().setPageSize(1).build())
-                .thenAccept(
-                        page -> {
-                            if (!page.getHostsSupported()) {
-                                throw new RejectedException(
-                                        ErrorCode.UPGRADE_NEEDED,
-                                        "An ACL for the host "
-                                                + named.get(0)
-                                                + " needs kq 0.3.0. Upgrade all nodes, then run 'kq"
-                                                + " cluster upgrade'.");
-                            }
-                        });
+                .thenAccept(page -> {
+                    if (!page.getHostsSupported()) {
+                        throw new RejectedException(
+                                ErrorCode.UPGRADE_NEEDED,
+                                "An ACL for the host "
+                                        + named.get(0)
+                                        + " needs kq 0.3.0. Upgrade all nodes, then run 'kq"
+                                        + " cluster upgrade'.");
+                    }
+                });
     }
 
     private CompletableFuture<List<AclBinding>> list(
             ListAclsRequest request, List<AclBinding> before) {
         return calls.call(AclServiceGrpc.getListAclsMethod(), request)
-                .thenCompose(
-                        page -> {
-                            before.addAll(bindings(page.getAclsList()));
-                            String next = page.getNextPageToken();
-                            return next.isEmpty()
-                                    ? CompletableFuture.completedFuture(List.copyOf(before))
-                                    : list(request.toBuilder().setPageToken(next).build(), before);
-                        });
+                .thenCompose(page -> {
+                    before.addAll(bindings(page.getAclsList()));
+                    String next = page.getNextPageToken();
+                    return next.isEmpty()
+                            ? CompletableFuture.completedFuture(List.copyOf(before))
+                            : list(request.toBuilder().setPageToken(next).build(), before);
+                });
     }
 
     private static List<AclBinding> bindings(List<io.kq.v1.AclBinding> bindings) {

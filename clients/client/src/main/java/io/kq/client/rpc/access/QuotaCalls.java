@@ -38,10 +38,8 @@ public final class QuotaCalls {
                         .setRequestId(requestId)
                         .setEntity(QuotaCodec.toProto(entity))
                         .setValidateOnly(validateOnly);
-        changes.forEach(
-                (name, value) ->
-                        request.addChanges(
-                                QuotaCodec.toProto(name, value.map(Number::doubleValue))));
+        changes.forEach((name, value) ->
+                request.addChanges(QuotaCodec.toProto(name, value.map(Number::doubleValue))));
         return calls.call(QuotaServiceGrpc.getAlterQuotasMethod(), request.build(), requestId)
                 .thenAccept(response -> {});
     }
@@ -54,15 +52,12 @@ public final class QuotaCalls {
 
     private CompletableFuture<List<Quota>> list(ListQuotasRequest request, List<Quota> before) {
         return calls.call(QuotaServiceGrpc.getListQuotasMethod(), request)
-                .thenCompose(
-                        page -> {
-                            page.getQuotasList().stream()
-                                    .map(QuotaCodec::fromProto)
-                                    .forEach(before::add);
-                            String next = page.getNextPageToken();
-                            return next.isEmpty()
-                                    ? CompletableFuture.completedFuture(List.copyOf(before))
-                                    : list(request.toBuilder().setPageToken(next).build(), before);
-                        });
+                .thenCompose(page -> {
+                    page.getQuotasList().stream().map(QuotaCodec::fromProto).forEach(before::add);
+                    String next = page.getNextPageToken();
+                    return next.isEmpty()
+                            ? CompletableFuture.completedFuture(List.copyOf(before))
+                            : list(request.toBuilder().setPageToken(next).build(), before);
+                });
     }
 }

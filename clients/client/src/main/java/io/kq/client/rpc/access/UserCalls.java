@@ -104,10 +104,9 @@ public final class UserCalls {
                         .setValidateOnly(validateOnly)
                         .build();
         return calls.call(UserServiceGrpc.getAlterMembershipsMethod(), request, requestId)
-                .thenApply(
-                        response ->
-                                new MembershipsAltered(
-                                        response.getChangedCount(), response.getWarningsList()));
+                .thenApply(response ->
+                        new MembershipsAltered(
+                                response.getChangedCount(), response.getWarningsList()));
     }
 
     /** See {@code KqAdmin.listMemberships}. */

@@ -45,14 +45,12 @@ public final class GroupCalls {
         ListGroupsRequest request =
                 ListGroupsRequest.newBuilder().setPageSize(PAGE_SIZE).setPageToken(token).build();
         return calls.call(GroupServiceGrpc.getListGroupsMethod(), request)
-                .thenCompose(
-                        page -> {
-                            page.getGroupsList()
-                                    .forEach(one -> before.add(GroupMapping.listing(one)));
-                            return page.getNextPageToken().isEmpty()
-                                    ? CompletableFuture.completedFuture(List.copyOf(before))
-                                    : list(before, page.getNextPageToken());
-                        });
+                .thenCompose(page -> {
+                    page.getGroupsList().forEach(one -> before.add(GroupMapping.listing(one)));
+                    return page.getNextPageToken().isEmpty()
+                            ? CompletableFuture.completedFuture(List.copyOf(before))
+                            : list(before, page.getNextPageToken());
+                });
     }
 
     public CompletableFuture<GroupDescription> describe(String group) {
@@ -67,12 +65,11 @@ public final class GroupCalls {
         return calls.call(
                         GroupServiceGrpc.getDeleteGroupMethod(),
                         DeleteGroupRequest.newBuilder().setGroup(group).build())
-                .exceptionallyCompose(
-                        failure ->
-                                isGoneByNow(failure)
-                                        ? CompletableFuture.completedFuture(
-                                                DeleteGroupResponse.getDefaultInstance())
-                                        : CompletableFuture.failedFuture(failure))
+                .exceptionallyCompose(failure ->
+                        isGoneByNow(failure)
+                                ? CompletableFuture.completedFuture(
+                                        DeleteGroupResponse.getDefaultInstance())
+                                : CompletableFuture.failedFuture(failure))
                 .thenApply(done -> null);
     }
 
@@ -89,13 +86,11 @@ public final class GroupCalls {
                 DeleteOffsetsRequest.newBuilder().setGroup(group).setAllowActive(allowActive);
         partitions.forEach(partition -> request.addPartitions(GroupMapping.toProto(partition)));
         return calls.call(GroupServiceGrpc.getDeleteOffsetsMethod(), request.build())
-                .thenApply(
-                        done -> {
-                            Set<TopicPartition> deleted = new TreeSet<>();
-                            done.getDeletedList()
-                                    .forEach(one -> deleted.add(GroupMapping.partition(one)));
-                            return deleted;
-                        });
+                .thenApply(done -> {
+                    Set<TopicPartition> deleted = new TreeSet<>();
+                    done.getDeletedList().forEach(one -> deleted.add(GroupMapping.partition(one)));
+                    return deleted;
+                });
     }
 
     /** The committed offsets of some partitions, once no transaction can replace them. */
@@ -105,23 +100,19 @@ public final class GroupCalls {
                 FetchOffsetsRequest.newBuilder().setGroup(group).setRequireStable(true);
         partitions.forEach(partition -> request.addPartitions(GroupMapping.toProto(partition)));
         return calls.call(GroupServiceGrpc.getFetchOffsetsMethod(), request.build())
-                .thenApply(
-                        response -> {
-                            Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
-                            for (io.kq.v1.GroupOffset one : response.getOffsetsList()) {
-                                offsets.put(
-                                        new TopicPartition(one.getTopic(), one.getPartition()),
-                                        new GroupOffset(
-                                                        one.getOffset(),
-                                                        OptionalInt.empty(),
-                                                        one.getMetadata())
-                                                .orIn(
-                                                        one.hasLeaderEpoch()
-                                                                ? one.getLeaderEpoch()
-                                                                : -1));
-                            }
-                            return offsets;
-                        });
+                .thenApply(response -> {
+                    Map<TopicPartition, GroupOffset> offsets = new HashMap<>();
+                    for (io.kq.v1.GroupOffset one : response.getOffsetsList()) {
+                        offsets.put(
+                                new TopicPartition(one.getTopic(), one.getPartition()),
+                                new GroupOffset(
+                                                one.getOffset(),
+                                                OptionalInt.empty(),
+                                                one.getMetadata())
+                                        .orIn(one.hasLeaderEpoch() ? one.getLeaderEpoch() : -1));
+                    }
+                    return offsets;
+                });
     }
 
     /** Sets offsets of a group without members. */

@@ -125,9 +125,8 @@ public final class GroupStreams implements SessionLinks {
         public void commit(long id, int epoch, Map<TopicPartition, GroupOffset> offsets) {
             CommitSession.Builder commit =
                     CommitSession.newBuilder().setCorrelationId(id).setMemberEpoch(epoch);
-            offsets.forEach(
-                    (partition, offset) ->
-                            commit.addOffsets(GroupMapping.toProto(partition, offset)));
+            offsets.forEach((partition, offset) ->
+                    commit.addOffsets(GroupMapping.toProto(partition, offset)));
             SessionRequest message = SessionRequest.newBuilder().setCommit(commit).build();
             int bytes = message.getSerializedSize();
             if (bytes <= MESSAGE_BYTES_MAX) {

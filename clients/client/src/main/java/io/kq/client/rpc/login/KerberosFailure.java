@@ -41,13 +41,12 @@ final class KerberosFailure {
                             + " is not a file with a valid ticket. Run kinit");
         }
         login.keytab()
-                .map(
-                        file ->
-                                "the keytab "
-                                        + file
-                                        + (Files.isReadable(file)
-                                                ? " has no key of this principal and realm"
-                                                : " is missing or unreadable"))
+                .map(file ->
+                        "the keytab "
+                                + file
+                                + (Files.isReadable(file)
+                                        ? " has no key of this principal and realm"
+                                        : " is missing or unreadable"))
                 .ifPresent(lacks::add);
         return String.join("; ", lacks);
     }

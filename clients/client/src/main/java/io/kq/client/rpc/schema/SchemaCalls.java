@@ -167,11 +167,10 @@ public final class SchemaCalls implements SchemaRegistry {
         return calls.call(
                         SchemaServiceGrpc.getGetSchemaConfigMethod(),
                         GetSchemaConfigRequest.newBuilder().setSubject(subject).build())
-                .thenApply(
-                        response ->
-                                new ConfigView(
-                                        SchemaCodec.fromResponse(response.getOwn()),
-                                        SchemaCodec.fromResponse(response.getEffective())));
+                .thenApply(response ->
+                        new ConfigView(
+                                SchemaCodec.fromResponse(response.getOwn()),
+                                SchemaCodec.fromResponse(response.getEffective())));
     }
 
     @Override
@@ -192,17 +191,16 @@ public final class SchemaCalls implements SchemaRegistry {
         return calls.call(
                         SchemaServiceGrpc.getReadSchemaLogMethod(),
                         RegistryRecordCodec.request(from))
-                .thenCompose(
-                        response -> {
-                            LogPage page = RegistryRecordCodec.fromProto(response);
-                            if (page.restarted()) {
-                                byKey.clear();
-                            }
-                            page.records().forEach(record -> byKey.put(record.key(), record));
-                            return page.complete()
-                                    ? CompletableFuture.completedFuture(List.copyOf(byKey.values()))
-                                    : export(page.next(), byKey);
-                        });
+                .thenCompose(response -> {
+                    LogPage page = RegistryRecordCodec.fromProto(response);
+                    if (page.restarted()) {
+                        byKey.clear();
+                    }
+                    page.records().forEach(record -> byKey.put(record.key(), record));
+                    return page.complete()
+                            ? CompletableFuture.completedFuture(List.copyOf(byKey.values()))
+                            : export(page.next(), byKey);
+                });
     }
 
     private <Q, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Supplier<Q> request) {

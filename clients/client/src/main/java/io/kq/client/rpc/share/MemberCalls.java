@@ -203,14 +203,13 @@ public final class MemberCalls implements ShareLink {
             CompletableFuture<A> call, Function<A, T> mapping) {
         CompletableFuture<T> result = new CompletableFuture<>();
         var unused =
-                call.whenComplete(
-                        (response, failure) -> {
-                            if (failure == null) {
-                                result.complete(mapping.apply(response));
-                            } else {
-                                result.completeExceptionally(failure);
-                            }
-                        });
+                call.whenComplete((response, failure) -> {
+                    if (failure == null) {
+                        result.complete(mapping.apply(response));
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
         var unusedCancellation = result.whenComplete((value, failure) -> call.cancel(false));
         return result;
     }

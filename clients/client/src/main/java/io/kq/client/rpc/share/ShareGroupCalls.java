@@ -131,12 +131,11 @@ public final class ShareGroupCalls implements ShareGroups {
             String group, Map<TopicPartition, Long> startOffsets, boolean validateOnly) {
         AlterShareOffsetsRequest.Builder request =
                 AlterShareOffsetsRequest.newBuilder().setGroup(group).setValidateOnly(validateOnly);
-        startOffsets.forEach(
-                (partition, offset) ->
-                        request.addOffsetsBuilder()
-                                .setTopic(partition.topic())
-                                .setPartition(partition.partition())
-                                .setStartOffset(offset));
+        startOffsets.forEach((partition, offset) ->
+                request.addOffsetsBuilder()
+                        .setTopic(partition.topic())
+                        .setPartition(partition.partition())
+                        .setStartOffset(offset));
         return calls.callNewer(ShareGroupServiceGrpc.getAlterShareOffsetsMethod(), request.build())
                 .thenApply(done -> null);
     }
@@ -154,14 +153,13 @@ public final class ShareGroupCalls implements ShareGroups {
         return calls.callNewer(
                         ShareGroupServiceGrpc.getGetSchedulingLimitsMethod(),
                         GetSchedulingLimitsRequest.newBuilder().setTopic(topic).build())
-                .thenApply(
-                        proto ->
-                                new SchedulingLimits(
-                                        Optional.of(Duration.ofMillis(proto.getMaxDelayMs()))
-                                                .filter(delay -> !delay.isNegative()),
-                                        proto.getHasGroup(),
-                                        proto.getSizeLimited(),
-                                        proto.getDeadLetters()));
+                .thenApply(proto ->
+                        new SchedulingLimits(
+                                Optional.of(Duration.ofMillis(proto.getMaxDelayMs()))
+                                        .filter(delay -> !delay.isNegative()),
+                                proto.getHasGroup(),
+                                proto.getSizeLimited(),
+                                proto.getDeadLetters()));
     }
 
     @Override
@@ -245,11 +243,8 @@ public final class ShareGroupCalls implements ShareGroups {
                 RedriveSelectedDeadLettersRequest.newBuilder()
                         .setGroup(group)
                         .setSkipFailed(skipFailed);
-        letters.forEach(
-                one ->
-                        request.addLettersBuilder()
-                                .setPartition(one.partition())
-                                .setOffset(one.offset()));
+        letters.forEach(one ->
+                request.addLettersBuilder().setPartition(one.partition()).setOffset(one.offset()));
         return calls.callNewer(
                         ShareGroupServiceGrpc.getRedriveSelectedDeadLettersMethod(),
                         request.build())

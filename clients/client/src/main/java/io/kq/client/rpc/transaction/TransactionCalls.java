@@ -56,14 +56,13 @@ public final class TransactionCalls {
         DescribeTransactionRequest request =
                 DescribeTransactionRequest.newBuilder().setTransactionalId(id).build();
         return calls.callNewer(TransactionServiceGrpc.getDescribeTransactionMethod(), request)
-                .thenApply(
-                        found ->
-                                new TransactionDescription(
-                                        listing(found.getSummary()),
-                                        found.getPartitionsList().stream()
-                                                .map(GroupMapping::partition)
-                                                .toList(),
-                                        found.getGroupsList()));
+                .thenApply(found ->
+                        new TransactionDescription(
+                                listing(found.getSummary()),
+                                found.getPartitionsList().stream()
+                                        .map(GroupMapping::partition)
+                                        .toList(),
+                                found.getGroupsList()));
     }
 
     /** See {@code KqAdmin.abortTransaction}. */

@@ -17,10 +17,9 @@ final class Holdings {
     /** The commit that is acknowledged by this event, if one is. */
     @Nullable Commit take(Event event, int line) {
         if (event instanceof Event.ShareTold told) {
-            present.removeIf(
-                    each ->
-                            each.member().equals(told.member())
-                                    && told.partitions().contains(each.partition()));
+            present.removeIf(each ->
+                    each.member().equals(told.member())
+                            && told.partitions().contains(each.partition()));
             if (told.share() == Share.ASSIGNED) {
                 for (int partition : told.partitions()) {
                     present.add(new Holding(told.member(), partition, told.nanos(), line));

@@ -30,13 +30,9 @@ record FinishedOnce(QueueHistory history, Findings findings) implements Rule {
     private void check(Queue queue, Delivery finish, List<Delivery> deliveries) {
         deliveries.stream()
                 .filter(other -> other.line() != finish.line() && follows(other, finish))
-                .forEach(
-                        other ->
-                                findings.violation(
-                                        "Q2",
-                                        "%s was delivered after the end of %s",
-                                        other,
-                                        finish));
+                .forEach(other ->
+                        findings.violation(
+                                "Q2", "%s was delivered after the end of %s", other, finish));
         if (finish.isConfirmed(Answer.ACCEPT)
                 && queue.deadLetters().contains(finish.delivered().offset())) {
             findings.violation("Q2", "%s was accepted, and has a dead letter", finish);

@@ -90,10 +90,9 @@ record NoRecordLost(TransactionHistory log, QueueHistory history, Findings findi
         return log.writes().stream()
                 .filter(write -> write.partition() == queue.subscribed().partition())
                 .filter(write -> write.transaction().isCommitted())
-                .filter(
-                        write ->
-                                queue.deliveriesOf(write.offset()).stream()
-                                        .noneMatch(one -> one.isConfirmed(Answer.ACCEPT)))
+                .filter(write ->
+                        queue.deliveriesOf(write.offset()).stream()
+                                .noneMatch(one -> one.isConfirmed(Answer.ACCEPT)))
                 .count();
     }
 }

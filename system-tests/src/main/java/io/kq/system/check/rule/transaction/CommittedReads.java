@@ -54,13 +54,11 @@ final class CommittedReads implements Rule {
 
     @Override
     public void end() {
-        firstRead.forEach(
-                (write, line) -> {
-                    if (write.isRejected()) {
-                        findings.violation(
-                                "T1", "rejected write: %s was read (line %d)", write, line);
-                    }
-                });
+        firstRead.forEach((write, line) -> {
+            if (write.isRejected()) {
+                findings.violation("T1", "rejected write: %s was read (line %d)", write, line);
+            }
+        });
         firstCommittedRead.forEach(this::judge);
     }
 

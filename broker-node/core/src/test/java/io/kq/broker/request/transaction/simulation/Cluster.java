@@ -135,10 +135,8 @@ final class Cluster implements TransactionPorts {
         TransactionCoordinator coordinator = shardOf(GROUP).coordinator().transactions();
         return world.bug == Bug.GROUP_ENLISTS_BEFORE_IT_REGISTERS
                 ? enlist.get()
-                        .thenCompose(
-                                key ->
-                                        coordinator.commitOffsets(
-                                                offsets, () -> completedFuture(key)))
+                        .thenCompose(key ->
+                                coordinator.commitOffsets(offsets, () -> completedFuture(key)))
                 : coordinator.commitOffsets(offsets, enlist);
     }
 
@@ -190,16 +188,14 @@ final class Cluster implements TransactionPorts {
         return shardOf(GROUP)
                 .coordinator()
                 .submit(ShardOperation.read(image -> image.groupOrEmpty(GROUP)))
-                .thenApply(
-                        group -> {
-                            if (group.pending().partitions().contains(INPUT)
-                                    && world.bug != Bug.OFFSET_FETCH_IS_NOT_STABLE) {
-                                world.history.saw("an unstable offset");
-                                throw new RejectedException(
-                                        ErrorCode.UNSTABLE_OFFSET_COMMIT, "pending");
-                            }
-                            return inputOffset(group);
-                        });
+                .thenApply(group -> {
+                    if (group.pending().partitions().contains(INPUT)
+                            && world.bug != Bug.OFFSET_FETCH_IS_NOT_STABLE) {
+                        world.history.saw("an unstable offset");
+                        throw new RejectedException(ErrorCode.UNSTABLE_OFFSET_COMMIT, "pending");
+                    }
+                    return inputOffset(group);
+                });
     }
 
     static long inputOffset(GroupImage group) {

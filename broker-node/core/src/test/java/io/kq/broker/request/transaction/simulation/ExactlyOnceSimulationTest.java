@@ -102,11 +102,10 @@ class ExactlyOnceSimulationTest {
 
     private static OptionalLong firstSeedThatFinds(Bug bug) {
         return LongStream.rangeClosed(1, SEARCH_SEEDS_MAX)
-                .filter(
-                        seed ->
-                                new TransactionSimulation(seed, bug)
-                                        .run().violations().stream()
-                                                .anyMatch(found -> found.startsWith(bug.invariant)))
+                .filter(seed ->
+                        new TransactionSimulation(seed, bug)
+                                .run().violations().stream()
+                                        .anyMatch(found -> found.startsWith(bug.invariant)))
                 .findFirst();
     }
 }

@@ -90,15 +90,10 @@ final class Partition {
         boolean acceptsStale = leader.detectsStaleConfirmation(producer.id());
         return enlist.apply(
                         acceptsStale || world.bug == Bug.NEW_REPLICA_TRUSTS_A_DEPOSED_COORDINATOR)
-                .thenCompose(
-                        number ->
-                                askedIn == leaderEpoch
-                                        ? append(
-                                                producer,
-                                                sequence,
-                                                value,
-                                                enlisted(number, acceptsStale))
-                                        : failedFuture(World.unreachable()));
+                .thenCompose(number ->
+                        askedIn == leaderEpoch
+                                ? append(producer, sequence, value, enlisted(number, acceptsStale))
+                                : failedFuture(World.unreachable()));
     }
 
     private AppendOrigin enlisted(int number, boolean mayBeStale) {

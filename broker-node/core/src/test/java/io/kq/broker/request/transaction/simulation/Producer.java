@@ -82,17 +82,14 @@ final class Producer {
 
     private void continueAfter(CompletableFuture<Void> step) {
         var _ =
-                step.whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                history.saw(
-                                        "a producer that ends with "
-                                                + world.rejection(failure).code());
-                                stop();
-                            } else if (!stopped) {
-                                world.within(60, () -> continueAfter(transaction()));
-                            }
-                        });
+                step.whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        history.saw("a producer that ends with " + world.rejection(failure).code());
+                        stop();
+                    } else if (!stopped) {
+                        world.within(60, () -> continueAfter(transaction()));
+                    }
+                });
     }
 
     private CompletableFuture<Void> init(Optional<ProducerEpoch> current) {
@@ -123,11 +120,10 @@ final class Producer {
                                 .thenCompose(paused -> settle())
                                 .thenCompose(settled -> end(attempt, !world.fault(15)))
                                 .thenCompose(done -> settle());
-        return ended.exceptionallyCompose(
-                failure -> {
-                    history.saw("a transaction that fails with " + world.rejection(failure).code());
-                    return giveUp(attempt);
-                });
+        return ended.exceptionallyCompose(failure -> {
+            history.saw("a transaction that fails with " + world.rejection(failure).code());
+            return giveUp(attempt);
+        });
     }
 
     /** Sometimes longer than the transaction may take. */
@@ -216,16 +212,14 @@ final class Producer {
                         Map.of(
                                 Cluster.INPUT,
                                 new GroupDecisions.Commit(attempt.input + 1, -1, "")));
-        return fenceable(
-                        () ->
-                                cluster.commitOffsets(sender, offsets)
-                                        .thenAccept(Producer::requireAccepted))
-                .whenComplete(
-                        (done, failure) -> {
-                            if (failure != null) {
-                                generation = -1;
-                            }
-                        });
+        return fenceable(() ->
+                        cluster.commitOffsets(sender, offsets)
+                                .thenAccept(Producer::requireAccepted))
+                .whenComplete((done, failure) -> {
+                    if (failure != null) {
+                        generation = -1;
+                    }
+                });
     }
 
     private static void requireAccepted(CommitOutcome outcome) {
@@ -238,16 +232,15 @@ final class Producer {
         attempt.commitRequested |= commit;
         TransactionRequest request = new End(epoch, commit, bumpsEpoch());
         return fenceable(() -> cluster.submit(id, request))
-                .thenAccept(
-                        status -> {
-                            history.saw(commit ? "a commit" : "an abort");
-                            attempt.committed = commit;
-                            attempt.aborted = !commit;
-                            application.commits += commit ? 1 : 0;
-                            if (bumpsEpoch()) {
-                                adopt(status.producer());
-                            }
-                        });
+                .thenAccept(status -> {
+                    history.saw(commit ? "a commit" : "an abort");
+                    attempt.committed = commit;
+                    attempt.aborted = !commit;
+                    application.commits += commit ? 1 : 0;
+                    if (bumpsEpoch()) {
+                        adopt(status.producer());
+                    }
+                });
     }
 
     /** Aborts with writes in flight. The explicit path then needs a new epoch (KIP-360). */
@@ -275,11 +268,9 @@ final class Producer {
     private <T> CompletableFuture<T> fenceable(Supplier<CompletableFuture<T>> request) {
         boolean mustFail = fenced;
         return retry(round, request)
-                .whenComplete(
-                        (value, failure) ->
-                                history.check(
-                                        !mustFail || failure != null,
-                                        "T5: a fenced producer succeeded"));
+                .whenComplete((value, failure) ->
+                        history.check(
+                                !mustFail || failure != null, "T5: a fenced producer succeeded"));
     }
 
     private <T> CompletableFuture<T> retry(int started, Supplier<CompletableFuture<T>> request) {
@@ -287,11 +278,9 @@ final class Producer {
             return failedFuture(new RejectedException(ErrorCode.DEADLINE_EXCEEDED, "given up"));
         }
         return world.call(cluster.inFlightOf(id), request)
-                .exceptionallyCompose(
-                        failure ->
-                                world.rejection(failure).code().isRetriable()
-                                        ? world.pause(40)
-                                                .thenCompose(later -> retry(started, request))
-                                        : failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        world.rejection(failure).code().isRetriable()
+                                ? world.pause(40).thenCompose(later -> retry(started, request))
+                                : failedFuture(failure));
     }
 }

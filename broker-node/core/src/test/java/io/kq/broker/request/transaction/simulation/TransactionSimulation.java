@@ -98,10 +98,9 @@ final class TransactionSimulation {
 
     private boolean isCoordinated(long producerId, Partition partition) {
         return transactions()
-                .anyMatch(
-                        one ->
-                                one.status().latest().producerId() == producerId
-                                        && one.participants().partitions().contains(partition.id));
+                .anyMatch(one ->
+                        one.status().latest().producerId() == producerId
+                                && one.participants().partitions().contains(partition.id));
     }
 
     private Stream<Transaction> transactions() {
@@ -124,10 +123,8 @@ final class TransactionSimulation {
         } else if (kind < 97) {
             String id = one(IDS);
             var _ =
-                    world.call(
-                            () ->
-                                    cluster.submit(
-                                            id, new TransactionRequest.Abort(Optional.empty())));
+                    world.call(() ->
+                            cluster.submit(id, new TransactionRequest.Abort(Optional.empty())));
         } else {
             cluster.partitions.get(Cluster.DELETABLE).delete();
         }

@@ -100,18 +100,17 @@ final class World {
             CompletableFuture<T> result) {
         CompletableFuture<T> handled = completedFuture(handler).thenCompose(Supplier::get);
         var _ =
-                handled.whenComplete(
-                        (value, failure) -> {
-                            inFlight.count--;
-                            RejectedException error = failure == null ? null : rejection(failure);
-                            if (!fault(lossPercent)) {
-                                within(
-                                        delay(),
-                                        error == null
-                                                ? () -> result.complete(value)
-                                                : () -> result.completeExceptionally(error));
-                            }
-                        });
+                handled.whenComplete((value, failure) -> {
+                    inFlight.count--;
+                    RejectedException error = failure == null ? null : rejection(failure);
+                    if (!fault(lossPercent)) {
+                        within(
+                                delay(),
+                                error == null
+                                        ? () -> result.complete(value)
+                                        : () -> result.completeExceptionally(error));
+                    }
+                });
     }
 
     private int delay() {
@@ -121,11 +120,10 @@ final class World {
     /** Anything but a rejection is a bug, which a future would otherwise hide. */
     RejectedException rejection(Throwable failure) {
         return Retries.rejection(failure)
-                .orElseGet(
-                        () -> {
-                            history.check(false, "crash: " + failure);
-                            return unreachable();
-                        });
+                .orElseGet(() -> {
+                    history.check(false, "crash: " + failure);
+                    return unreachable();
+                });
     }
 
     static RejectedException unreachable() {

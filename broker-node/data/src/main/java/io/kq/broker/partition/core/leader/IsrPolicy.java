@@ -76,11 +76,10 @@ final class IsrPolicy {
      */
     private static List<Integer> withoutUnproposable(List<Integer> wanted, LeaderState state) {
         List<Integer> rest = new ArrayList<>(wanted);
-        rest.removeIf(
-                replica -> {
-                    ReplicaView view = state.isr().replica(replica);
-                    return replica != state.term().nodeId() && (view == null || !view.mayJoin());
-                });
+        rest.removeIf(replica -> {
+            ReplicaView view = state.isr().replica(replica);
+            return replica != state.term().nodeId() && (view == null || !view.mayJoin());
+        });
         return rest.isEmpty() ? state.isr().committed() : rest;
     }
 }

@@ -163,7 +163,7 @@ public final class LeaderCore {
 
     /** A follower that was caught up starts to lag now, not at its last acknowledgement. */
     @SuppressWarnings("ReferenceEquality")
-private static LeaderState onAppended(LeaderState state, long logEnd, long nowNanos) {
+    private static LeaderState onAppended(LeaderState state, long logEnd, long nowNanos) {
         List<FollowerProgress> followers = state.followers();
         List<FollowerProgress> changed = followers;
         for (int i = 0; i < followers.size(); i++) {

@@ -101,12 +101,10 @@ public enum RoleChange {
     public static IsrProposal lateCommit(TopicIdPartition id, int leaderEpoch, IsrView isr) {
         List<Member> members =
                 isr.committed().stream()
-                        .map(
-                                member ->
-                                        new Member(
-                                                member,
-                                                Objects.requireNonNull(isr.replica(member))
-                                                        .brokerEpoch()))
+                        .map(member ->
+                                new Member(
+                                        member,
+                                        Objects.requireNonNull(isr.replica(member)).brokerEpoch()))
                         .toList();
         return new IsrProposal(
                 id.topicId(), id.partition(), leaderEpoch, isr.partitionEpoch(), members, true);

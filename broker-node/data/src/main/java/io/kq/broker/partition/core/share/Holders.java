@@ -3,9 +3,9 @@ package io.kq.broker.partition.core.share;
 import static java.util.Objects.requireNonNull;
 
 import io.kq.runtime.Invariant;
-import java.util.Collections;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -61,23 +61,22 @@ final class Holders {
     /** Takes over the stored locks. */
     void inherit(ShareSnapshot stored) {
         stored.holders()
-                .forEach(
-                        (memberId, principal) -> {
-                            Holder holder = new Holder(new Workload());
-                            holder.workload.ownedBy(principal);
+                .forEach((memberId, principal) -> {
+                    Holder holder = new Holder(new Workload());
+                    holder.workload.ownedBy(principal);
 
-                            holder.inherited =
-                                    Ranges.of(
-                                            stored.ranges().stream()
-                                                    .filter(range -> range.isHeldBy(memberId))
-                                                    .toList());
-                            if (holder.isInherited()) {
-                                byMember.put(memberId, holder);
-                                holder.inherited
-                                        .list()
-                                        .forEach(range -> onAcquired(range, holder.workload, 0));
-                            }
-                        });
+                    holder.inherited =
+                            Ranges.of(
+                                    stored.ranges().stream()
+                                            .filter(range -> range.isHeldBy(memberId))
+                                            .toList());
+                    if (holder.isInherited()) {
+                        byMember.put(memberId, holder);
+                        holder.inherited
+                                .list()
+                                .forEach(range -> onAcquired(range, holder.workload, 0));
+                    }
+                });
     }
 
     /**
@@ -130,10 +129,8 @@ final class Holders {
         Holder holder = byMember.get(memberId);
         return (holder == null ? Ranges.EMPTY : holder.inherited)
                 .list().stream()
-                        .map(
-                                one ->
-                                        new AcquiredRange(
-                                                one.start(), one.end() - 1, one.deliveryCount()))
+                        .map(one ->
+                                new AcquiredRange(one.start(), one.end() - 1, one.deliveryCount()))
                         .toList();
     }
 

@@ -253,11 +253,8 @@ final class ParkedPages {
         return blocked.subMap(floor == null ? start : floor, end).values().stream()
                 .flatMap(page -> page.ranges().stream())
                 .filter(range -> range.end() > start && range.start() < end)
-                .map(
-                        range ->
-                                range.over(
-                                        Math.max(start, range.start()),
-                                        Math.min(end, range.end())));
+                .map(range ->
+                        range.over(Math.max(start, range.start()), Math.min(end, range.end())));
     }
 
     /**

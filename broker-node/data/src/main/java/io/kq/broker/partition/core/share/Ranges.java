@@ -153,10 +153,8 @@ record Ranges(
     /** The first available offset that was never delivered, or -1 if there is none. */
     long firstUndelivered() {
         return list.stream()
-                .filter(
-                        range ->
-                                range.state() == Range.State.AVAILABLE
-                                        && range.deliveryCount() == 0)
+                .filter(range ->
+                        range.state() == Range.State.AVAILABLE && range.deliveryCount() == 0)
                 .mapToLong(Range::start)
                 .findFirst()
                 .orElse(-1);

@@ -400,10 +400,8 @@ public final class ShareQueue {
                         || !Receipt.admitsDelivery(one.receipt(), part.deliveryCount())) {
                     records.relock(
                             records.ranges()
-                                    .map(
-                                            held ->
-                                                    late.extended(
-                                                            held, rules.lockMillis(), nowMillis)));
+                                    .map(held ->
+                                            late.extended(held, rules.lockMillis(), nowMillis)));
                     throw notHeld(at);
                 }
                 Range next = change.acknowledged(part, one);
@@ -435,11 +433,8 @@ public final class ShareQueue {
             Transitions change = new Transitions(rules, holders, random, nowMillis);
             commit(
                     records.ranges()
-                            .map(
-                                    one ->
-                                            one.isHeldBy(memberId)
-                                                    ? change.lost(one, Backoff.OFF)
-                                                    : one),
+                            .map(one ->
+                                    one.isHeldBy(memberId) ? change.lost(one, Backoff.OFF) : one),
                     change);
         }
     }

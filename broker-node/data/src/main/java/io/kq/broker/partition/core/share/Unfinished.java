@@ -161,11 +161,10 @@ final class Unfinished {
         }
         if (ranges.waiting() > ranges.scheduled()) {
             commit(
-                    ranges.map(
-                            one ->
-                                    one.state() == State.WAITING && !one.isScheduled()
-                                            ? one.in(State.AVAILABLE, 0)
-                                            : one));
+                    ranges.map(one ->
+                            one.state() == State.WAITING && !one.isScheduled()
+                                    ? one.in(State.AVAILABLE, 0)
+                                    : one));
         }
     }
 

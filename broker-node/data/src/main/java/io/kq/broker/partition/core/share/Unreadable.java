@@ -1,7 +1,7 @@
 package io.kq.broker.partition.core.share;
 
-import java.util.Collections;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -42,11 +42,10 @@ class FairDeliverySimulationTest {
         assertThat(new WorkerSimulation(0, jobs, 1, 4, 5, false).run(1, 0).dead())
                 .hasSizeGreaterThan(6);
         seeds(300)
-                .forEach(
-                        seed ->
-                                assertThat(cluster(seed, jobs).run(1 + (int) (seed % 3), 0).dead())
-                                        .as("-Dkq.seed=%d", seed)
-                                        .containsExactly(0, 37, 74, 111, 148, 185));
+                .forEach(seed ->
+                        assertThat(cluster(seed, jobs).run(1 + (int) (seed % 3), 0).dead())
+                                .as("-Dkq.seed=%d", seed)
+                                .containsExactly(0, 37, 74, 111, 148, 185));
     }
 
     @Test
@@ -61,45 +60,33 @@ class FairDeliverySimulationTest {
         assertThat(dense.apply(0).withoutReservations().run(1, 0).dead())
                 .hasSizeGreaterThan(poison.size());
         seeds(60)
-                .forEach(
-                        seed ->
-                                assertThat(dense.apply(seed).run(1 + (int) (seed % 3), 0).dead())
-                                        .as("-Dkq.seed=%d", seed)
-                                        .containsExactlyElementsOf(poison));
+                .forEach(seed ->
+                        assertThat(dense.apply(seed).run(1 + (int) (seed % 3), 0).dead())
+                                .as("-Dkq.seed=%d", seed)
+                                .containsExactlyElementsOf(poison));
     }
 
     /** The first 400 jobs make every worker's pace allow the whole burst. */
     @Test
     void shortJobsDoNotWaitBehindALongOneBesideIdleWorkers() {
         seeds(40)
-                .forEach(
-                        seed -> {
-                            int longJob = 400 + (int) (seed % 40);
-                            int brokers = seed % 3 == 2 ? 3 : 1;
-                            List<Job> jobs =
-                                    jobs(441, i -> new Job(i == longJob ? 20_000 : 10, 0, false));
-                            WorkerSimulation done =
-                                    new WorkerSimulation(
-                                                    seed,
-                                                    jobs,
-                                                    brokers,
-                                                    1 + (int) (seed % 4),
-                                                    5,
-                                                    true)
-                                            .withBurst(400, 10_000)
-                                            .run(4, 0);
-                            // A consumer that fetches from all brokers at once has one job of each.
-                            assertThat(
-                                            IntStream.range(400, 441)
-                                                    .filter(
-                                                            i ->
-                                                                    i != longJob
-                                                                            && done.finishedMillis(
-                                                                                            i)
-                                                                                    > 12_000))
-                                    .as("-Dkq.seed=%d", seed)
-                                    .hasSizeLessThan(brokers);
-                        });
+                .forEach(seed -> {
+                    int longJob = 400 + (int) (seed % 40);
+                    int brokers = seed % 3 == 2 ? 3 : 1;
+                    List<Job> jobs = jobs(441, i -> new Job(i == longJob ? 20_000 : 10, 0, false));
+                    WorkerSimulation done =
+                            new WorkerSimulation(seed, jobs, brokers, 1 + (int) (seed % 4), 5, true)
+                                    .withBurst(400, 10_000)
+                                    .run(4, 0);
+                    // A consumer that fetches from all brokers at once has one job of each.
+                    assertThat(
+                                    IntStream.range(400, 441)
+                                            .filter(i ->
+                                                    i != longJob
+                                                            && done.finishedMillis(i) > 12_000))
+                            .as("-Dkq.seed=%d", seed)
+                            .hasSizeLessThan(brokers);
+                });
     }
 
     @Test
@@ -170,11 +157,10 @@ class FairDeliverySimulationTest {
         List<Job> jobs = jobs(300, i -> new Job(100, i % 10 == 0 ? 1 : 0, false));
         assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(1, 6).dead()).isNotEmpty();
         seeds(100)
-                .forEach(
-                        seed ->
-                                assertThat(cluster(seed, jobs).run(1, 6).dead())
-                                        .as("-Dkq.seed=%d", seed)
-                                        .isEmpty());
+                .forEach(seed ->
+                        assertThat(cluster(seed, jobs).run(1, 6).dead())
+                                .as("-Dkq.seed=%d", seed)
+                                .isEmpty());
     }
 
     @Test
@@ -183,14 +169,11 @@ class FairDeliverySimulationTest {
         assertThat(new WorkerSimulation(0, jobs, 1, 1, 5, false).run(8, 0).runCount())
                 .isGreaterThan(400);
         seeds(30)
-                .forEach(
-                        seed -> {
-                            WorkerSimulation done = cluster(seed, jobs).run(8, 0);
-                            assertThat(done.runCount()).as("-Dkq.seed=%d", seed).isEqualTo(200);
-                            assertThat(done.elapsedMillis())
-                                    .as("-Dkq.seed=%d", seed)
-                                    .isLessThan(16_000);
-                        });
+                .forEach(seed -> {
+                    WorkerSimulation done = cluster(seed, jobs).run(8, 0);
+                    assertThat(done.runCount()).as("-Dkq.seed=%d", seed).isEqualTo(200);
+                    assertThat(done.elapsedMillis()).as("-Dkq.seed=%d", seed).isLessThan(16_000);
+                });
     }
 
     @Test
@@ -201,11 +184,10 @@ class FairDeliverySimulationTest {
         assertThat(cluster(0, one).run(4, 0).runCount()).isEqualTo(2);
         List<Job> mixed = jobs(100, i -> new Job(i == 50 ? 32_000 : 10, 0, false));
         seeds(30)
-                .forEach(
-                        seed ->
-                                assertThat(cluster(seed, mixed).run(1 + (int) (seed % 4), 0).dead())
-                                        .as("-Dkq.seed=%d", seed)
-                                        .isEmpty());
+                .forEach(seed ->
+                        assertThat(cluster(seed, mixed).run(1 + (int) (seed % 4), 0).dead())
+                                .as("-Dkq.seed=%d", seed)
+                                .isEmpty());
     }
 
     @Test

@@ -168,11 +168,9 @@ final class WorkerSimulation {
     private List<MemberReservation> newSessions() {
         List<MemberReservation> sessions = new ArrayList<>();
         IntStream.range(0, brokers.size())
-                .forEach(
-                        id ->
-                                sessions.add(
-                                        new MemberReservation(
-                                                id, clock, () -> reserve(sessions, id))));
+                .forEach(id ->
+                        sessions.add(
+                                new MemberReservation(id, clock, () -> reserve(sessions, id))));
         return sessions;
     }
 
@@ -259,14 +257,13 @@ final class WorkerSimulation {
         }
 
         void acknowledge() {
-            outcomes.forEach(
-                    (partition, ranges) -> {
-                        try {
-                            queues.get(partition).acknowledge(id, ranges, rules(partition), now);
-                        } catch (RejectedException late) {
-                            assertThat(late.code()).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
-                        }
-                    });
+            outcomes.forEach((partition, ranges) -> {
+                try {
+                    queues.get(partition).acknowledge(id, ranges, rules(partition), now);
+                } catch (RejectedException late) {
+                    assertThat(late.code()).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
+                }
+            });
             outcomes.clear();
         }
 

@@ -93,11 +93,10 @@ public final class BackupFeature {
                 .withMeters(RemoteMetrics.ofBackups(uploader::age))
                 .withHealth(
                         report -> report.withFindings(BackupFindings.setAside(uploader.setAside())))
-                .withHealth(
-                        report ->
-                                heartbeats.isLocked()
-                                        ? report.withFindings(List.of(BackupFindings.locked()))
-                                        : report);
+                .withHealth(report ->
+                        heartbeats.isLocked()
+                                ? report.withFindings(List.of(BackupFindings.locked()))
+                                : report);
     }
 
     private static NodeFeature points(FeatureHost host, Tiering tiering, LazyRegistry registry) {
@@ -151,23 +150,21 @@ public final class BackupFeature {
         return pointService(
                         host,
                         Optional.of(new RestorePointService.Store(catalog, purges, purgeThread)))
-                .withHealth(
-                        report ->
-                                report.withFindings(
-                                        BackupFindings.incomplete(
-                                                report.nodeId(),
-                                                tiering.copyProblems(),
-                                                writer.offlineCount())))
+                .withHealth(report ->
+                        report.withFindings(
+                                BackupFindings.incomplete(
+                                        report.nodeId(),
+                                        tiering.copyProblems(),
+                                        writer.offlineCount())))
                 .withMeters(RemoteMetrics.ofRestorePoints(catalog::age))
                 .withHealth(report -> withDownloads(report, tiering.downloads()))
-                .withHealth(
-                        report ->
-                                controlling.getAsBoolean() && catalog.age().compareTo(ageMax) > 0
-                                        ? report.withFindings(
-                                                List.of(
-                                                        BackupFindings.stale(
-                                                                catalog.age(), writer.obstacle())))
-                                        : report);
+                .withHealth(report ->
+                        controlling.getAsBoolean() && catalog.age().compareTo(ageMax) > 0
+                                ? report.withFindings(
+                                        List.of(
+                                                BackupFindings.stale(
+                                                        catalog.age(), writer.obstacle())))
+                                : report);
     }
 
     /**

@@ -44,14 +44,13 @@ public record GrpcRecordKeys(int nodeId, NodeChannels channels)
                                         .setMaxBytes(1))
                         .build();
         return channels.toNode(leaderId)
-                .map(
-                        channel ->
-                                UnaryCall.forward(
-                                        channel,
-                                        LogServiceGrpc.getFetchOnceMethod(),
-                                        request,
-                                        TIMEOUT,
-                                        nodeId))
+                .map(channel ->
+                        UnaryCall.forward(
+                                channel,
+                                LogServiceGrpc.getFetchOnceMethod(),
+                                request,
+                                TIMEOUT,
+                                nodeId))
                 .orElseGet(() -> UnaryCall.unknownAddress(leaderId))
                 .thenApply(response -> firstKey(response, offset));
     }

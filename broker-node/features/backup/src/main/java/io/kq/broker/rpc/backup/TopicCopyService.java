@@ -40,10 +40,8 @@ public final class TopicCopyService extends TopicCopyServiceGrpc.TopicCopyServic
         Function<MetadataQuorum, CompletableFuture<CopyTopicResponse>> local =
                 voter ->
                         completedFuture(voter)
-                                .thenCompose(
-                                        active ->
-                                                copies.poll(
-                                                        active, name, request.getAtMs(), newName))
+                                .thenCompose(active ->
+                                        copies.poll(active, name, request.getAtMs(), newName))
                                 .thenApply(TopicCopyService::response);
         Answers.unary(
                 observer,

@@ -39,11 +39,10 @@ public final class Condition {
                     case KEY -> matches(record.key());
                     case VALUE -> matches(record.value());
                     case HEADER ->
-                            record.anyHeader(
-                                    (name, value) ->
-                                            name.equals(path.get(0))
-                                                    && (comparison.operator() == Operator.EXISTS
-                                                            || matchesWhole(value)));
+                            record.anyHeader((name, value) ->
+                                    name.equals(path.get(0))
+                                            && (comparison.operator() == Operator.EXISTS
+                                                    || matchesWhole(value)));
                 };
         return found != comparison.isNegated();
     }

@@ -109,13 +109,12 @@ final class GroupRoutes {
                                 .thenComparingInt(TopicPartition::getPartition));
         group.getMembersList().forEach(member -> partitions.addAll(member.getAssignedList()));
         group.getOffsetsList()
-                .forEach(
-                        offset ->
-                                partitions.add(
-                                        TopicPartition.newBuilder()
-                                                .setTopic(offset.getTopic())
-                                                .setPartition(offset.getPartition())
-                                                .build()));
+                .forEach(offset ->
+                        partitions.add(
+                                TopicPartition.newBuilder()
+                                        .setTopic(offset.getTopic())
+                                        .setPartition(offset.getPartition())
+                                        .build()));
         return partitions;
     }
 }

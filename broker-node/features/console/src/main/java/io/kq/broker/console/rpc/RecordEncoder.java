@@ -41,18 +41,14 @@ record RecordEncoder(String part, int id, ParsedSchema schema, String message, O
                             + ".");
         }
         return records.stream()
-                .map(
-                        record -> {
-                            Record.Builder encoded = record.toBuilder();
-                            keys.filter(any -> record.hasKey())
-                                    .ifPresent(key -> encoded.setKey(key.encode(record.getKey())));
-                            values.filter(any -> record.hasValue())
-                                    .ifPresent(
-                                            value ->
-                                                    encoded.setValue(
-                                                            value.encode(record.getValue())));
-                            return encoded.build();
-                        })
+                .map(record -> {
+                    Record.Builder encoded = record.toBuilder();
+                    keys.filter(any -> record.hasKey())
+                            .ifPresent(key -> encoded.setKey(key.encode(record.getKey())));
+                    values.filter(any -> record.hasValue())
+                            .ifPresent(value -> encoded.setValue(value.encode(record.getValue())));
+                    return encoded.build();
+                })
                 .toList();
     }
 

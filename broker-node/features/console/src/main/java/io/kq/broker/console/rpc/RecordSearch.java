@@ -101,12 +101,11 @@ final class RecordSearch {
         do {
             read = read(windows.values(), rounds + 1);
         } while (read && mayContinue());
-        windows.forEach(
-                (place, window) -> {
-                    place.next = window.position();
-                    place.found = window.found();
-                    place.error = window.error();
-                });
+        windows.forEach((place, window) -> {
+            place.next = window.position();
+            place.found = window.found();
+            place.error = window.error();
+        });
     }
 
     /** Finds the last ones before where the places are, {@code limit} in each. */
@@ -170,12 +169,11 @@ final class RecordSearch {
     private boolean read(Iterable<Window> windows, int roundsMax) {
         while (rounds < roundsMax && !deadline.isOver()) {
             Map<Integer, Window> open = new HashMap<>();
-            windows.forEach(
-                    window -> {
-                        if (!window.isDone()) {
-                            open.put(window.partition(), window);
-                        }
-                    });
+            windows.forEach(window -> {
+                if (!window.isDone()) {
+                    open.put(window.partition(), window);
+                }
+            });
             if (open.isEmpty()) {
                 return false;
             }
@@ -183,11 +181,9 @@ final class RecordSearch {
             FetchOnceRequest.Builder request =
                     FetchOnceRequest.newBuilder().setMaxBytes(ROUND_BYTES);
             open.values()
-                    .forEach(
-                            window ->
-                                    request.addSubscriptions(
-                                            window.next(
-                                                    topic, isolation, ROUND_BYTES / open.size())));
+                    .forEach(window ->
+                            request.addSubscriptions(
+                                    window.next(topic, isolation, ROUND_BYTES / open.size())));
             for (FetchData data :
                     node.ask(LogServiceGrpc.getFetchOnceMethod(), request.build()).getDataList()) {
                 Window window = open.get(data.getPartition());

@@ -38,14 +38,13 @@ final class RecordWriter {
             batches.computeIfAbsent(partition, index -> Records.newBuilder()).addRecords(record);
         }
         ProduceOnceRequest.Builder request = ProduceOnceRequest.newBuilder();
-        batches.forEach(
-                (partition, records) ->
-                        request.addBatches(
-                                ProduceBatch.newBuilder()
-                                        .setTopic(call.path().get(1))
-                                        .setPartition(partition)
-                                        .setAcks(Acks.ACKS_ALL)
-                                        .setPlain(records)));
+        batches.forEach((partition, records) ->
+                request.addBatches(
+                        ProduceBatch.newBuilder()
+                                .setTopic(call.path().get(1))
+                                .setPartition(partition)
+                                .setAcks(Acks.ACKS_ALL)
+                                .setPlain(records)));
         return new Reply(node.ask(LogServiceGrpc.getProduceOnceMethod(), request.build()));
     }
 

@@ -190,12 +190,11 @@ final class TopicRoutes {
                         ? 1
                         : Math.min(all - first, call.number("partitionCount").orElse(all));
         return IntStream.range((int) first, (int) (first + count))
-                .mapToObj(
-                        index ->
-                                TopicPartition.newBuilder()
-                                        .setTopic(name(call))
-                                        .setPartition(index)
-                                        .build())
+                .mapToObj(index ->
+                        TopicPartition.newBuilder()
+                                .setTopic(name(call))
+                                .setPartition(index)
+                                .build())
                 .toList();
     }
 

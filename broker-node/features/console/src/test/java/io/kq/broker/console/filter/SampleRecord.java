@@ -20,9 +20,7 @@ record SampleRecord(Optional<Content> key, Optional<Content> value, Map<String, 
     @Override
     public boolean anyHeader(HeaderTest test) {
         return headers.entrySet().stream()
-                .anyMatch(
-                        one ->
-                                test.matches(
-                                        one.getKey(), Optional.of(Content.ofText(one.getValue()))));
+                .anyMatch(one ->
+                        test.matches(one.getKey(), Optional.of(Content.ofText(one.getValue()))));
     }
 }

@@ -48,11 +48,10 @@ class JsonApiTest {
     private JsonApi api(boolean readOnly) {
         Channel services =
                 ClientInterceptors.intercept(
-                        new AnsweringChannel(
-                                request -> {
-                                    asked.add(request);
-                                    return answer(request);
-                                }),
+                        new AnsweringChannel(request -> {
+                            asked.add(request);
+                            return answer(request);
+                        }),
                         new Eavesdropper());
         HistoryReader history =
                 new HistoryReader(
@@ -134,11 +133,10 @@ class JsonApiTest {
         assertThat(answer.status()).isEqualTo(200);
         assertThat(headers)
                 .singleElement()
-                .satisfies(
-                        said -> {
-                            assertThat(said.get(ascii("authorization"))).isEqualTo("Bearer x.y.z");
-                            assertThat(said.get(ascii("kq-client-id"))).isEqualTo("kq-console");
-                        });
+                .satisfies(said -> {
+                    assertThat(said.get(ascii("authorization"))).isEqualTo("Bearer x.y.z");
+                    assertThat(said.get(ascii("kq-client-id"))).isEqualTo("kq-console");
+                });
     }
 
     private static Metadata.Key<String> ascii(String name) {

@@ -66,12 +66,11 @@ class RecordSearchTest {
         RecordPage page = read(new SampleLog(0, 1_000, 10), "limit", "3");
         assertThat(page.getPartitionsList()).hasSize(SampleLog.PARTITIONS);
         assertThat(page.getPartitionsList())
-                .allSatisfy(
-                        partition -> {
-                            assertThat(offsets(partition)).containsExactly(997L, 998L, 999L);
-                            assertThat(partition.getFromOffset()).isEqualTo(997);
-                            assertThat(partition.getNextOffset()).isEqualTo(1_000);
-                        });
+                .allSatisfy(partition -> {
+                    assertThat(offsets(partition)).containsExactly(997L, 998L, 999L);
+                    assertThat(partition.getFromOffset()).isEqualTo(997);
+                    assertThat(partition.getNextOffset()).isEqualTo(1_000);
+                });
     }
 
     @Test
@@ -175,12 +174,11 @@ class RecordSearchTest {
     private static List<Long> nestedSearches(RecordRoutes routes, int count) {
         Channel log =
                 new SampleLog(0, 1, 1)
-                        .channel(
-                                () -> {
-                                    if (count > 1) {
-                                        var _ = nestedSearches(routes, count - 1);
-                                    }
-                                });
+                        .channel(() -> {
+                            if (count > 1) {
+                                var _ = nestedSearches(routes, count - 1);
+                            }
+                        });
         return offsets(read(routes, HeapBudget.unlimited(), log, "search", "K0").getPartitions(0));
     }
 
@@ -197,12 +195,11 @@ class RecordSearchTest {
                         "5");
         assertThat(page.getPartitionsList())
                 .singleElement()
-                .satisfies(
-                        partition -> {
-                            assertThat(partition.getPartition()).isEqualTo(1);
-                            assertThat(partition.getNextOffset()).isEqualTo(9);
-                            assertThat(partition.getRecordsList()).isEmpty();
-                        });
+                .satisfies(partition -> {
+                    assertThat(partition.getPartition()).isEqualTo(1);
+                    assertThat(partition.getNextOffset()).isEqualTo(9);
+                    assertThat(partition.getRecordsList()).isEmpty();
+                });
     }
 
     @Test

@@ -48,13 +48,12 @@ final class SampleLog {
     }
 
     Channel channel(Runnable beforeFetch) {
-        return new AnsweringChannel(
-                request -> {
-                    if (request instanceof FetchOnceRequest) {
-                        beforeFetch.run();
-                    }
-                    return answer(request);
-                });
+        return new AnsweringChannel(request -> {
+            if (request instanceof FetchOnceRequest) {
+                beforeFetch.run();
+            }
+            return answer(request);
+        });
     }
 
     int fetches() {

@@ -33,20 +33,17 @@ final class EpochQuorum {
         AtomicInteger possible = new AtomicInteger(reports.size());
         for (CompletableFuture<Integer> report : reports) {
             var _ =
-                    report.whenComplete(
-                            (reported, failure) -> {
-                                if (failure == null && reported == epoch) {
-                                    if (agreeing.incrementAndGet() == majority) {
-                                        confirmed.complete(null);
-                                    }
-                                } else if (failure == null && reported > epoch) {
-                                    fail(confirmed, "this node's metadata is out of date");
-                                } else if (possible.decrementAndGet() < majority) {
-                                    fail(
-                                            confirmed,
-                                            "no majority of the voters confirms its leader");
-                                }
-                            });
+                    report.whenComplete((reported, failure) -> {
+                        if (failure == null && reported == epoch) {
+                            if (agreeing.incrementAndGet() == majority) {
+                                confirmed.complete(null);
+                            }
+                        } else if (failure == null && reported > epoch) {
+                            fail(confirmed, "this node's metadata is out of date");
+                        } else if (possible.decrementAndGet() < majority) {
+                            fail(confirmed, "no majority of the voters confirms its leader");
+                        }
+                    });
         }
         return confirmed;
     }

@@ -21,12 +21,10 @@ public final class LazyRegistry implements AutoCloseable {
 
     /** Rejects every use, so that a backup or mirror fails instead of leaving out the schemas. */
     public static LazyRegistry absent() {
-        return new LazyRegistry(
-                () -> {
-                    throw new RejectedException(
-                            ErrorCode.FAILED_PRECONDITION,
-                            "This node runs without the schema registry.");
-                });
+        return new LazyRegistry(() -> {
+            throw new RejectedException(
+                    ErrorCode.FAILED_PRECONDITION, "This node runs without the schema registry.");
+        });
     }
 
     /** The registry. Any thread. */

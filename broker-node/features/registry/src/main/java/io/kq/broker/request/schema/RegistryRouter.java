@@ -122,13 +122,12 @@ final class RegistryRouter implements AutoCloseable {
                                 left,
                                 () -> {
                                     Snapshot snapshot =
-                                            replica.sync(
-                                                            from ->
-                                                                    await(
-                                                                            readOnce(
-                                                                                    self,
-                                                                                    from,
-                                                                                    READ_ATTEMPT_TIMEOUT)))
+                                            replica.sync(from ->
+                                                            await(
+                                                                    readOnce(
+                                                                            self,
+                                                                            from,
+                                                                            READ_ATTEMPT_TIMEOUT)))
                                                     .snapshot();
                                     return query.apply(snapshot);
                                 }));
@@ -137,12 +136,11 @@ final class RegistryRouter implements AutoCloseable {
     /** The same for a query that parses or compares schemas, and so must hold up no other. */
     <T> CompletableFuture<T> analyze(RequestContext context, Function<Snapshot, T> query) {
         return query(context, snapshot -> snapshot)
-                .thenCompose(
-                        snapshot ->
-                                run(
-                                        fairParsers.of(context.caller()),
-                                        context.timeLeft(TIMEOUT),
-                                        () -> query.apply(snapshot)));
+                .thenCompose(snapshot ->
+                        run(
+                                fairParsers.of(context.caller()),
+                                context.timeLeft(TIMEOUT),
+                                () -> query.apply(snapshot)));
     }
 
     /** Catches up if the leader answers in time, and tells whether it did. Never fails. */
@@ -200,21 +198,18 @@ final class RegistryRouter implements AutoCloseable {
                                     ? CompletableFuture.completedFuture(true)
                                     : createTopic(context, write, left);
                     return ready.thenCompose(created -> writeOnce(context, write, left))
-                            .handle(
-                                    (reply, failure) -> {
-                                        if (failure == null) {
-                                            return reply;
-                                        }
-                                        RejectedException rejection =
-                                                Retries.rejection(failure)
-                                                        .orElseThrow(
-                                                                () ->
-                                                                        new CompletionException(
-                                                                                failure));
-                                        throw write.repeatable() || rejection.definite()
-                                                ? rejection
-                                                : outcomeUnknown(rejection);
-                                    });
+                            .handle((reply, failure) -> {
+                                if (failure == null) {
+                                    return reply;
+                                }
+                                RejectedException rejection =
+                                        Retries.rejection(failure)
+                                                .orElseThrow(
+                                                        () -> new CompletionException(failure));
+                                throw write.repeatable() || rejection.definite()
+                                        ? rejection
+                                        : outcomeUnknown(rejection);
+                            });
                 });
     }
 
@@ -235,21 +230,19 @@ final class RegistryRouter implements AutoCloseable {
         CreateTopic creation =
                 new CreateTopic(RegistryRecord.TOPIC, 0, 0, List.of(), Map.of(), false, true);
         return confirm(RemoteRegistry.NO_TOPIC)
-                .thenCompose(
-                        none ->
-                                run(
-                                        fairWrites.of(context.caller()),
-                                        timeout,
-                                        () -> write.decide().apply(Snapshot.empty(host.parsing()))))
-                .thenCompose(
-                        accepted ->
-                                host.admin()
-                                        .creator()
-                                        .createAll(
-                                                self.withTimeout(timeout),
-                                                List.of(
-                                                        new TopicCreator.Request(
-                                                                changes.newRequestId(), creation))))
+                .thenCompose(none ->
+                        run(
+                                fairWrites.of(context.caller()),
+                                timeout,
+                                () -> write.decide().apply(Snapshot.empty(host.parsing()))))
+                .thenCompose(accepted ->
+                        host.admin()
+                                .creator()
+                                .createAll(
+                                        self.withTimeout(timeout),
+                                        List.of(
+                                                new TopicCreator.Request(
+                                                        changes.newRequestId(), creation))))
                 .thenApply(applied -> applied.reply().get(0).value() != null);
     }
 
@@ -346,10 +339,8 @@ final class RegistryRouter implements AutoCloseable {
                 timeout,
                 left ->
                         once.apply(left)
-                                .exceptionallyCompose(
-                                        failure ->
-                                                CompletableFuture.failedFuture(
-                                                        retriable(failure))));
+                                .exceptionallyCompose(failure ->
+                                        CompletableFuture.failedFuture(retriable(failure))));
     }
 
     private static Throwable retriable(Throwable failure) {

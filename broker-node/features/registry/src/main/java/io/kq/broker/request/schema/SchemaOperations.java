@@ -71,11 +71,9 @@ public final class SchemaOperations implements AutoCloseable {
             return query(context, query);
         }
         return router.trySync(KNOWN_ID_TIMEOUT)
-                .thenCompose(
-                        synced ->
-                                router.queryCached(
-                                        snapshot ->
-                                                query.apply(new SchemaView(context, snapshot))));
+                .thenCompose(synced ->
+                        router.queryCached(
+                                snapshot -> query.apply(new SchemaView(context, snapshot))));
     }
 
     /** Finds the subject's version that has this schema, and answers from the same state. */
@@ -126,17 +124,15 @@ public final class SchemaOperations implements AutoCloseable {
                 new Change(Operation.REGISTER_SCHEMA, List.of(subject), detail::get, false),
                 () ->
                         holding(schema, () -> prepareAndWrite(context, schema))
-                                .thenApply(
-                                        version -> {
-                                            detail.updateAndGet(
-                                                    text ->
-                                                            text
-                                                                    + " id="
-                                                                    + version.id()
-                                                                    + " version="
-                                                                    + version.version());
-                                            return version;
-                                        }));
+                                .thenApply(version -> {
+                                    detail.updateAndGet(text ->
+                                            text
+                                                    + " id="
+                                                    + version.id()
+                                                    + " version="
+                                                    + version.version());
+                                    return version;
+                                }));
     }
 
     /** Serializers register the same schemas at every start. Only a new one reaches the writer. */
@@ -148,11 +144,10 @@ public final class SchemaOperations implements AutoCloseable {
                         context,
                         snapshot ->
                                 PreparedRegistration.of(snapshot.withOldNodes(oldNodes), schema))
-                .thenCompose(
-                        prepared ->
-                                prepared.existing()
-                                        .map(CompletableFuture::completedFuture)
-                                        .orElseGet(() -> write(context, prepared)));
+                .thenCompose(prepared ->
+                        prepared.existing()
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(() -> write(context, prepared)));
     }
 
     private CompletableFuture<SchemaVersion> write(

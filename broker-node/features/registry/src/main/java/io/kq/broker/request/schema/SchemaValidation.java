@@ -49,11 +49,10 @@ final class SchemaValidation implements RecordSchemas {
                 && refreshing.compareAndSet(false, true)) {
             var _ =
                     refresh()
-                            .whenComplete(
-                                    (done, failure) -> {
-                                        refreshedNanos = clock.nanoTime();
-                                        refreshing.set(false);
-                                    });
+                            .whenComplete((done, failure) -> {
+                                refreshedNanos = clock.nanoTime();
+                                refreshing.set(false);
+                            });
         }
         Snapshot snapshot = router.cached();
         // Only a worker checks payloads, so an event loop never waits here.

@@ -43,11 +43,8 @@ public final class SchemaView {
         if (state.uses(id).noneMatch(this::mayRead)) {
             state.uses(id)
                     .findFirst()
-                    .ifPresent(
-                            use ->
-                                    context.check(
-                                            Operation.READ_SCHEMAS,
-                                            Resource.subject(use.subject())));
+                    .ifPresent(use ->
+                            context.check(Operation.READ_SCHEMAS, Resource.subject(use.subject())));
             throw RegistryError.SCHEMA_NOT_FOUND.because(
                     "Schema "
                             + id
@@ -143,37 +140,30 @@ public final class SchemaView {
     public Stream<SubjectSummary> subjects(String prefix, String after, boolean includeDeleted) {
         return state.subjects(after.compareTo(prefix) > 0 ? after : prefix)
                 .takeWhile(subject -> subject.startsWith(prefix))
-                .filter(
-                        subject ->
-                                !subject.equals(after)
-                                        && context.mayDescribe(Resource.subject(subject)))
-                .map(
-                        subject ->
-                                state.describe(
-                                        state.latest(subject)
-                                                .or(() -> state.newestFirst(subject).findFirst())
-                                                .orElseThrow()))
+                .filter(subject ->
+                        !subject.equals(after) && context.mayDescribe(Resource.subject(subject)))
+                .map(subject ->
+                        state.describe(
+                                state.latest(subject)
+                                        .or(() -> state.newestFirst(subject).findFirst())
+                                        .orElseThrow()))
                 .filter(latest -> includeDeleted || !latest.deleted())
-                .map(
-                        latest ->
-                                new SubjectSummary(
-                                        latest.subject(),
-                                        latest.version(),
-                                        latest.id(),
-                                        latest.definition().type(),
-                                        latest.deleted()));
+                .map(latest ->
+                        new SubjectSummary(
+                                latest.subject(),
+                                latest.version(),
+                                latest.id(),
+                                latest.definition().type(),
+                                latest.deleted()));
     }
 
     /** The versions of all subjects with a prefix that the caller may read. */
     public Stream<SchemaVersion> schemas(
             String prefix, boolean includeDeleted, boolean latestOnly) {
         return subjects(prefix, "", includeDeleted)
-                .flatMap(
-                        subject ->
-                                state.versions(
-                                                subject.subject(),
-                                                latestOnly ? subject.version() - 1 : 0)
-                                        .limit(latestOnly ? 1 : Long.MAX_VALUE))
+                .flatMap(subject ->
+                        state.versions(subject.subject(), latestOnly ? subject.version() - 1 : 0)
+                                .limit(latestOnly ? 1 : Long.MAX_VALUE))
                 .filter(version -> (includeDeleted || version.isLive()) && mayRead(version))
                 .map(state::describe);
     }

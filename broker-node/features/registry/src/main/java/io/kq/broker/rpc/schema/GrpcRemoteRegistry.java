@@ -38,11 +38,10 @@ public final class GrpcRemoteRegistry implements RemoteRegistry {
                         attempt,
                         TopicServiceGrpc.getListTopicsMethod(),
                         ListTopicsRequest.newBuilder().addNames(RegistryRecord.TOPIC).build())
-                .thenApply(
-                        response ->
-                                response.getTopicsCount() == 0
-                                        ? NO_TOPIC
-                                        : response.getTopics(0).getPartitions(0).getLeaderEpoch());
+                .thenApply(response ->
+                        response.getTopicsCount() == 0
+                                ? NO_TOPIC
+                                : response.getTopics(0).getPartitions(0).getLeaderEpoch());
     }
 
     @Override
@@ -88,13 +87,12 @@ public final class GrpcRemoteRegistry implements RemoteRegistry {
             Attempt attempt, MethodDescriptor<Q, A> method, Q request) {
         return forwarder
                 .send(attempt.nodeId(), method, request, attempt.timeout(), attempt.origin())
-                .orElseGet(
-                        () ->
-                                CompletableFuture.failedFuture(
-                                        new RejectedException(
-                                                ErrorCode.NOT_LEADER,
-                                                "the address of node "
-                                                        + attempt.nodeId()
-                                                        + " is not known yet")));
+                .orElseGet(() ->
+                        CompletableFuture.failedFuture(
+                                new RejectedException(
+                                        ErrorCode.NOT_LEADER,
+                                        "the address of node "
+                                                + attempt.nodeId()
+                                                + " is not known yet")));
     }
 }

@@ -115,10 +115,8 @@ record Candidate(
                 || snapshot.state()
                         .latest(subject)
                         .map(latest -> snapshot.parsed(latest.id()))
-                        .filter(
-                                latest ->
-                                        latest instanceof ProtobufSchema file
-                                                && file.hasOldIndexes())
+                        .filter(latest ->
+                                latest instanceof ProtobufSchema file && file.hasOldIndexes())
                         .isPresent();
     }
 
@@ -132,12 +130,9 @@ record Candidate(
         return reference.version() != SubjectVersion.LATEST
                 ? reference
                 : state.latest(reference.subject())
-                        .map(
-                                latest ->
-                                        new SchemaReference(
-                                                reference.name(),
-                                                reference.subject(),
-                                                latest.version()))
+                        .map(latest ->
+                                new SchemaReference(
+                                        reference.name(), reference.subject(), latest.version()))
                         .orElse(reference);
     }
 

@@ -108,10 +108,8 @@ public final class Deletions {
             boolean permanent) {
         List<Integer> ids =
                 state.referrers(version.name())
-                        .filter(
-                                referrer ->
-                                        !doomed.contains(referrer)
-                                                && (permanent || referrer.isLive()))
+                        .filter(referrer ->
+                                !doomed.contains(referrer) && (permanent || referrer.isLive()))
                         .map(VersionRecord::id)
                         .distinct()
                         .limit(10)

@@ -56,9 +56,7 @@ public record PreparedRegistration(
                 && before.newestFirst(subject).toList().equals(now.newestFirst(subject).toList())
                 && Candidate.numbered(before, request.definition()).equals(given)
                 && given.references().stream()
-                        .allMatch(
-                                one ->
-                                        before.version(one.target())
-                                                .equals(now.version(one.target())));
+                        .allMatch(one ->
+                                before.version(one.target()).equals(now.version(one.target())));
     }
 }

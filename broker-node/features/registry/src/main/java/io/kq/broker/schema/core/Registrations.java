@@ -80,10 +80,8 @@ public final class Registrations {
                         .existing(false)
                         .or(() -> request.id() > 0 ? Optional.empty() : candidate.otherSpelling())
                         .filter(found -> request.id() == 0 || request.id() == found.id())
-                        .filter(
-                                found ->
-                                        request.version() == 0
-                                                || request.version() == found.version());
+                        .filter(found ->
+                                request.version() == 0 || request.version() == found.version());
         if (existing.isPresent()) {
             return new Decision<>(List.of(), state.describe(existing.get()));
         }
@@ -249,10 +247,9 @@ public final class Registrations {
                                 .existing(includeDeleted)
                                 .or(() -> candidate.equivalent(includeDeleted));
         return Candidate.with(snapshot, request, find)
-                .or(
-                        () ->
-                                misread(snapshot, request)
-                                        .flatMap(old -> Candidate.with(snapshot, old, find)))
+                .or(() ->
+                        misread(snapshot, request)
+                                .flatMap(old -> Candidate.with(snapshot, old, find)))
                 .map(snapshot.state()::describe)
                 .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.because("Schema not found"));
     }

@@ -97,35 +97,23 @@ public final class RegistryState {
                 id);
         sizeBytes += previous == null ? RECORD_BYTES : 0;
         definition(id)
-                .ifPresent(
-                        old -> {
-                            sizeBytes -= HeapSizes.of(old);
-                            fingerprints =
-                                    fingerprints.minus(new Fingerprint(record.fingerprint(), id));
-                            old.references()
-                                    .forEach(
-                                            reference ->
-                                                    referrers =
-                                                            referrers.minus(
-                                                                    new Referrer(
-                                                                            reference.target(),
-                                                                            id)));
-                        });
+                .ifPresent(old -> {
+                    sizeBytes -= HeapSizes.of(old);
+                    fingerprints = fingerprints.minus(new Fingerprint(record.fingerprint(), id));
+                    old.references()
+                            .forEach(reference ->
+                                    referrers =
+                                            referrers.minus(new Referrer(reference.target(), id)));
+                });
         record.definition()
-                .ifPresent(
-                        added -> {
-                            sizeBytes += HeapSizes.of(added);
-                            fingerprints =
-                                    fingerprints.plus(new Fingerprint(record.fingerprint(), id));
-                            added.references()
-                                    .forEach(
-                                            reference ->
-                                                    referrers =
-                                                            referrers.plus(
-                                                                    new Referrer(
-                                                                            reference.target(),
-                                                                            id)));
-                        });
+                .ifPresent(added -> {
+                    sizeBytes += HeapSizes.of(added);
+                    fingerprints = fingerprints.plus(new Fingerprint(record.fingerprint(), id));
+                    added.references()
+                            .forEach(reference ->
+                                    referrers =
+                                            referrers.plus(new Referrer(reference.target(), id)));
+                });
         ids = ids.plus(id, record);
     }
 

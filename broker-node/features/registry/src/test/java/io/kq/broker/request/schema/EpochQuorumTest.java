@@ -38,9 +38,8 @@ class EpochQuorumTest {
                         5, Stream.of(reports.split(" ", -1)).map(EpochQuorumTest::report).toList());
         assertThat(
                         confirmed
-                                .handle(
-                                        (done, failure) ->
-                                                failure == null ? "confirmed" : "rejected")
+                                .handle((done, failure) ->
+                                        failure == null ? "confirmed" : "rejected")
                                 .getNow("waiting"))
                 .isEqualTo(outcome);
     }

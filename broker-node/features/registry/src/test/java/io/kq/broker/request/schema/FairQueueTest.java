@@ -16,13 +16,12 @@ class FairQueueTest {
     private final List<String> ran = new ArrayList<>();
 
     private final FairQueue queue =
-            new FairQueue(
-                    task -> {
-                        if (queued.size() == 5) {
-                            throw new RejectedExecutionException();
-                        }
-                        queued.add(task);
-                    });
+            new FairQueue(task -> {
+                if (queued.size() == 5) {
+                    throw new RejectedExecutionException();
+                }
+                queued.add(task);
+            });
 
     private void submit(String user, String address, String task) {
         queue.of(new Caller(new Principal(user), address, task, "", ""))

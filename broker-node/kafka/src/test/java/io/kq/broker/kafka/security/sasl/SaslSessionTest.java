@@ -190,15 +190,12 @@ class SaslSessionTest {
                 ("n,a=root,\u0001auth=Bearer " + token("bob") + "\u0001\u0001").getBytes(UTF_8);
         assertThatThrownBy(() -> after("OAUTHBEARER").evaluate(bearer))
                 .hasMessageContaining("authorization id");
-        assertThatThrownBy(
-                        () ->
-                                after("SCRAM-SHA-256")
-                                        .evaluate("n,a=root,n=alice,r=x".getBytes(UTF_8)))
+        assertThatThrownBy(() ->
+                        after("SCRAM-SHA-256").evaluate("n,a=root,n=alice,r=x".getBytes(UTF_8)))
                 .hasMessageContaining("authorization id");
-        assertThatThrownBy(
-                        () ->
-                                after("SCRAM-SHA-256")
-                                        .evaluate("n,,n=alice,r=x,tokenauth=true".getBytes(UTF_8)))
+        assertThatThrownBy(() ->
+                        after("SCRAM-SHA-256")
+                                .evaluate("n,,n=alice,r=x,tokenauth=true".getBytes(UTF_8)))
                 .hasMessageContaining("delegation token");
     }
 
@@ -259,10 +256,8 @@ class SaslSessionTest {
                                 .evaluate(("n,,n=" + name + ",r=x").getBytes(UTF_8))
                                 .challenge())
                 .isNotEmpty();
-        assertThatThrownBy(
-                        () ->
-                                after("SCRAM-SHA-256")
-                                        .evaluate(("n,,n=" + name + ",r=xx").getBytes(UTF_8)))
+        assertThatThrownBy(() ->
+                        after("SCRAM-SHA-256").evaluate(("n,,n=" + name + ",r=xx").getBytes(UTF_8)))
                 .hasMessageContaining("the maximum is 1024");
     }
 
@@ -368,10 +363,9 @@ class SaslSessionTest {
                                 .principal()
                                 .name())
                 .isEqualTo("alice");
-        assertThatThrownBy(
-                        () ->
-                                offering(SaslMechanism.SCRAM_SHA_512, Duration.ZERO)
-                                        .byPassword("alice", "secret", "client"))
+        assertThatThrownBy(() ->
+                        offering(SaslMechanism.SCRAM_SHA_512, Duration.ZERO)
+                                .byPassword("alice", "secret", "client"))
                 .isInstanceOf(AuthenticationException.class);
     }
 }
