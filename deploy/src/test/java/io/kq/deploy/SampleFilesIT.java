@@ -50,7 +50,7 @@ class SampleFilesIT {
 
     private void script(String text) throws Exception {
         String line = "cd \"$0\"; PATH=$PWD/usr/local/bin:$PATH; A=" + AUTHORIZER + "; " + text;
-        Run unused = Distribution.run(Map.of(), List.of("bash", "-c", line, root.toString()));
+        Run _ = Distribution.run(Map.of(), List.of("bash", "-c", line, root.toString()));
     }
 
     private ContainerFiles files() {

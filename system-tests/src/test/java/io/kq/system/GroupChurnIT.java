@@ -114,7 +114,7 @@ class GroupChurnIT {
         byte[] value = new byte[8];
         while (!Thread.currentThread().isInterrupted()) {
             for (int i = 0; i < PARTITIONS; i++) {
-                var unused = producer.send(ProducerRecord.to("churn", i, null, value));
+                var _ = producer.send(ProducerRecord.to("churn", i, null, value));
             }
             LockSupport.parkNanos(20_000_000);
         }

@@ -65,8 +65,7 @@ class KafkaParityIT {
         try (var producer =
                 new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             for (long timestamp : new long[] {2000, 3000, 1000}) {
-                var unused =
-                        producer.send(new ProducerRecord<>("orders", 0, timestamp, "key", "value"));
+                var _ = producer.send(new ProducerRecord<>("orders", 0, timestamp, "key", "value"));
             }
         }
     }

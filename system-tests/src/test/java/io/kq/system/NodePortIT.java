@@ -95,7 +95,7 @@ class NodePortIT {
         eventually("it is healthy", () -> shell.run("kq cluster health").exitCode() == 0);
         assertThat(shell.run("kq cluster brokers").out().lines()).hasSize(2);
         channel.shutdownNow();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         assertThat(cluster.node(0).isAlive()).isTrue();
         assertThat(cluster.node(0).errors()).doesNotContain("Exception");
         assertThat(cluster.node(0).log()).doesNotContain(Bugs.MARKER);

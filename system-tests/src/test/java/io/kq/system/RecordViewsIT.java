@@ -102,7 +102,7 @@ class RecordViewsIT {
                             codec);
             try (KqProducer producer = KqProducer.open(client, config)) {
                 for (int i = 0; i < RECORDS_EACH; i++) {
-                    var unused = producer.send(ProducerRecord.of("t", value(count++)));
+                    var _ = producer.send(ProducerRecord.of("t", value(count++)));
                 }
             }
         }

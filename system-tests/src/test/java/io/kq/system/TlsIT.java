@@ -176,7 +176,7 @@ class TlsIT {
             return question.apply(channel);
         } finally {
             channel.shutdownNow();
-            var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
     }
 

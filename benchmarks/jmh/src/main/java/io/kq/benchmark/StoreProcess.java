@@ -90,7 +90,7 @@ public final class StoreProcess {
     }
 
     private static void append(PartitionLog log, ByteBuffer batch) {
-        var unused = log.append(BatchBytes.of(batch), 0, SampleBatch.NOW);
+        var _ = log.append(BatchBytes.of(batch), 0, SampleBatch.NOW);
     }
 
     private void write(long mebibytesPerSecond) throws InterruptedException {

@@ -87,7 +87,7 @@ final class GuardedNode implements AutoCloseable {
     }
 
     void createTopic(String name) {
-        CreateTopicResponse unused =
+        CreateTopicResponse _ =
                 TopicServiceGrpc.newBlockingStub(as(ROOT))
                         .createTopic(CreateTopicRequest.newBuilder().setName(name).build());
     }
@@ -103,7 +103,7 @@ final class GuardedNode implements AutoCloseable {
     }
 
     void add(List<AclBinding> bindings) {
-        CreateAclsResponse unused =
+        CreateAclsResponse _ =
                 AclServiceGrpc.newBlockingStub(as(ROOT))
                         .createAcls(
                                 CreateAclsRequest.newBuilder()
@@ -113,7 +113,7 @@ final class GuardedNode implements AutoCloseable {
     }
 
     void removeAll(String user) {
-        DeleteAclsResponse unused =
+        DeleteAclsResponse _ =
                 AclServiceGrpc.newBlockingStub(as(ROOT))
                         .deleteAcls(
                                 DeleteAclsRequest.newBuilder()

@@ -245,7 +245,7 @@ class AccessIT {
         AlterShareOffsetsRequest.Builder request =
                 AlterShareOffsetsRequest.newBuilder().setGroup(PublicMethod.GROUP);
         request.addOffsetsBuilder().setTopic(PublicMethod.TOPIC);
-        var unused = ShareGroupServiceGrpc.newBlockingStub(root).alterShareOffsets(request.build());
+        var _ = ShareGroupServiceGrpc.newBlockingStub(root).alterShareOffsets(request.build());
     }
 
     private void openTransaction() {
@@ -277,7 +277,7 @@ class AccessIT {
     private void registerForTheSubject() {
         NewSchema schema =
                 NewSchema.of(PublicMethod.SUBJECT, SchemaDefinition.of(SchemaType.AVRO, "\"int\""));
-        RegisterSchemaResponse unused =
+        RegisterSchemaResponse _ =
                 SchemaServiceGrpc.newBlockingStub(node.as(GuardedNode.ROOT))
                         .registerSchema(
                                 RegisterSchemaRequest.newBuilder()
@@ -287,7 +287,7 @@ class AccessIT {
 
     /** Some of the methods forget it. */
     private void commitForTheGroup() {
-        CommitOffsetsResponse unused =
+        CommitOffsetsResponse _ =
                 GroupServiceGrpc.newBlockingStub(node.as(GuardedNode.ROOT))
                         .commitOffsets(
                                 CommitOffsetsRequest.newBuilder()

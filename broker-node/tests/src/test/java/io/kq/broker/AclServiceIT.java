@@ -54,7 +54,7 @@ class AclServiceIT {
 
     @AfterEach
     void deleteAll() {
-        DeleteAclsResponse unused = acls().deleteAcls(deletion(AclFilter.getDefaultInstance()));
+        DeleteAclsResponse _ = acls().deleteAcls(deletion(AclFilter.getDefaultInstance()));
     }
 
     private AclServiceBlockingStub acls() {
@@ -129,7 +129,7 @@ class AclServiceIT {
         assertThat(acls().createAcls(trial).getCreatedCount()).isEqualTo(1);
         assertThat(acls().listAcls(ListAclsRequest.getDefaultInstance()).getAclsCount()).isZero();
 
-        CreateAclsResponse unused = acls().createAcls(creation(reading("orders")));
+        CreateAclsResponse _ = acls().createAcls(creation(reading("orders")));
         DeleteAclsRequest removal =
                 deletion(AclFilter.getDefaultInstance()).toBuilder().setValidateOnly(true).build();
 
@@ -140,7 +140,7 @@ class AclServiceIT {
     @Test
     void listsInPages() {
         AclBinding prefix = reading("t", AclPatternType.ACL_PATTERN_TYPE_PREFIXED);
-        CreateAclsResponse unused =
+        CreateAclsResponse _ =
                 acls().createAcls(creation(reading("t3"), reading("t1"), prefix, reading("t2")));
         List<AclBinding> all = new ArrayList<>();
         ListAclsRequest request = ListAclsRequest.newBuilder().setPageSize(3).build();

@@ -233,7 +233,7 @@ class AdministrationIT {
     }
 
     private void change(ConfigResource resource, String name) {
-        AlterConfigsResponse unused =
+        AlterConfigsResponse _ =
                 configs()
                         .alterConfigs(
                                 AlterConfigsRequest.newBuilder()

@@ -183,7 +183,7 @@ class DeadLetterAccessIT {
                         .setMemberId("m")
                         .setTopic(topic);
         reject.addAcknowledgementsBuilder().setType(AcknowledgeType.ACKNOWLEDGE_TYPE_REJECT);
-        var unused = root.acknowledge(reject.build());
+        var _ = root.acknowledge(reject.build());
     }
 
     private static ShareGroupServiceBlockingStub stub(GuardedNode node, String user) {
@@ -241,6 +241,6 @@ class DeadLetterAccessIT {
                 .setType(ConfigResourceType.CONFIG_RESOURCE_TYPE_GROUP)
                 .setName("workers");
         configs.addChangesBuilder().setName("errors.deadletterqueue.topic.name").setValue(topic);
-        var unused = ConfigServiceGrpc.newBlockingStub(user).alterConfigs(configs.build());
+        var _ = ConfigServiceGrpc.newBlockingStub(user).alterConfigs(configs.build());
     }
 }

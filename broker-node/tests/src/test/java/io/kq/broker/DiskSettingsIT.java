@@ -97,7 +97,7 @@ class DiskSettingsIT {
 
     @Test
     void aSlowNodeStandsInForAStoppingOneAndReturnsWithoutDemotion() throws Exception {
-        var unused =
+        var _ =
                 slowDisk.scheduleWithFixedDelay(
                         this::completeProbe, 0, SLOW_PROBE.toMillis(), TimeUnit.MILLISECONDS);
         eventually("the node has left the ISR", Duration.ofMinutes(3), () -> !isInSync());

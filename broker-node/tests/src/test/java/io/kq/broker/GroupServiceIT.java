@@ -68,7 +68,7 @@ class GroupServiceIT {
     }
 
     private void create(String topic, int partitions) {
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(node.channel())
                         .withDeadlineAfter(30, TimeUnit.SECONDS)
                         .createTopic(
@@ -100,7 +100,7 @@ class GroupServiceIT {
     }
 
     private void set(String group, GroupOffset... offsets) {
-        var unused =
+        var _ =
                 groups().commitOffsets(
                                 CommitOffsetsRequest.newBuilder()
                                         .setGroup(group)
@@ -404,7 +404,7 @@ class GroupServiceIT {
                                                 .build())
                                 .getDeletedCount())
                 .isEqualTo(1);
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(node.channel())
                         .deleteTopic(DeleteTopicRequest.newBuilder().setName("goes").build());
         create("goes");

@@ -79,7 +79,7 @@ class HttpListenersIT {
     @Test
     void aNodeThatWaitsForItsQuorumAnswers503() {
         int own = FreePorts.next();
-        var unused =
+        var _ =
                 start(
                         "node.listener=127.0.0.1:" + own,
                         "metadata.listener=127.0.0.1:" + FreePorts.next(),
@@ -93,7 +93,7 @@ class HttpListenersIT {
 
     @Test
     void theRegistryListenerRejectsALargeBodyInTheRegistrysFormat() throws IOException {
-        Node unused = start().join();
+        Node _ = start().join();
         try (RawHttpClient client = new RawHttpClient(dedicated.port())) {
             client.send("POST /subjects/s/versions HTTP/1.1\r\nContent-Length: 3000000\r\n\r\n{");
             assertThat(client.response())
@@ -112,7 +112,7 @@ class HttpListenersIT {
 
     @Test
     void aStoppingNodeAnswers503() {
-        Node unused = start().join();
+        Node _ = start().join();
         dedicated.register("s", "JSON", "{}");
         for (Stage stage : List.of(Stage.LEAVE, Stage.QUORUM, Stage.SERVICES, Stage.PARTITIONS)) {
             stop.runEarly(stage);
@@ -122,7 +122,7 @@ class HttpListenersIT {
 
     @Test
     void theRegistrysListenerHasTheCertificateAndTlsVersionsOfClientListeners() throws Exception {
-        Node unused =
+        Node _ =
                 start(
                                 "tls.ca=" + PEM.resolve("ca.pem"),
                                 "tls.cert=" + PEM.resolve("rsa.pem"),

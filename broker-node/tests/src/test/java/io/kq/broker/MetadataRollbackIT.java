@@ -315,7 +315,7 @@ class MetadataRollbackIT {
     }
 
     /** How the topic {@code old} uses the object store. */
-    private enum Storage {
+    enum Storage {
         TIERED,
         BACKED_UP,
         COMPACTED;

@@ -108,7 +108,7 @@ class MetricsIT {
             AlterShareOffsetsRequest.Builder reset =
                     AlterShareOffsetsRequest.newBuilder().setGroup("workers");
             reset.addOffsetsBuilder().setTopic("t");
-            var unused =
+            var _ =
                     ShareGroupServiceGrpc.newBlockingStub(node.channel())
                             .alterShareOffsets(reset.build());
         }

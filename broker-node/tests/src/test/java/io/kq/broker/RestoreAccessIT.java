@@ -95,6 +95,6 @@ class RestoreAccessIT {
 
     private static void copy(GuardedNode node, String user, String newName) {
         var request = CopyTopicRequest.newBuilder().setName("events").setNewName(newName);
-        var unused = TopicCopyServiceGrpc.newBlockingStub(node.as(user)).copyTopic(request.build());
+        var _ = TopicCopyServiceGrpc.newBlockingStub(node.as(user)).copyTopic(request.build());
     }
 }

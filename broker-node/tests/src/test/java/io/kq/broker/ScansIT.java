@@ -32,7 +32,7 @@ class ScansIT {
             cluster.getMetadata(GetMetadataRequest.getDefaultInstance()).get(30, SECONDS);
             CompletableFuture<Void> release = new CompletableFuture<>();
             for (int i = 0; i < Scans.THREADS; i++) {
-                var unused = node.node().requests().admin().scans().run(release::join);
+                var _ = node.node().requests().admin().scans().run(release::join);
             }
 
             Map<String, Future<?>> calls = startScanningCalls(node);

@@ -261,19 +261,19 @@ class StartingNodeIT {
     }
 
     private static String delete(TopicServiceBlockingStub topics, String name) {
-        var unused = topics.deleteTopic(DeleteTopicRequest.newBuilder().setName(name).build());
+        var _ = topics.deleteTopic(DeleteTopicRequest.newBuilder().setName(name).build());
         return "deleted";
     }
 
     private static void createTopic(Channel caller, String name) {
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(caller)
                         .createTopic(CreateTopicRequest.newBuilder().setName(name).build());
     }
 
     private static void grant(Channel caller, String topic) {
         AclBinding acl = GuardedNode.allows("ann", AclOperation.READ, ResourceType.TOPIC, topic);
-        var unused =
+        var _ =
                 AclServiceGrpc.newBlockingStub(caller)
                         .createAcls(
                                 CreateAclsRequest.newBuilder()

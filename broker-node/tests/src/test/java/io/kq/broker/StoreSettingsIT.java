@@ -62,7 +62,7 @@ class StoreSettingsIT {
 
     @Test
     void aFullSharedHeapRejectsNewOffsetsAndIsReportedUntilItIsRaised() {
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(node.channel())
                         .createTopic(
                                 CreateTopicRequest.newBuilder()
@@ -96,8 +96,7 @@ class StoreSettingsIT {
                             .setPartition(i)
                             .setMetadata("x".repeat(4_000)));
         }
-        var unused =
-                GroupServiceGrpc.newBlockingStub(node.channel()).commitOffsets(request.build());
+        var _ = GroupServiceGrpc.newBlockingStub(node.channel()).commitOffsets(request.build());
     }
 
     private List<String> findings() {
@@ -111,7 +110,7 @@ class StoreSettingsIT {
     }
 
     private void set(ConfigChange.Builder change) {
-        var unused =
+        var _ =
                 ConfigServiceGrpc.newBlockingStub(node.channel())
                         .alterConfigs(
                                 AlterConfigsRequest.newBuilder()

@@ -242,7 +242,7 @@ class StreamAccessIT {
                         heard);
         // It must have begun to wait: an answer to something else on the same connection comes
         // after.
-        var unused =
+        var _ =
                 ClusterServiceGrpc.newBlockingStub(node.as("p"))
                         .getMetadata(GetMetadataRequest.getDefaultInstance());
         node.removeAll("p");

@@ -152,7 +152,7 @@ class TopicRestoreIT {
         create("people");
         try (KafkaProducer<String, String> producer = node.producer(Map.of("linger.ms", 60_000))) {
             for (String name : List.of("forget-me", "keep-me")) {
-                var unused = producer.send(new ProducerRecord<>("people", "k", name));
+                var _ = producer.send(new ProducerRecord<>("people", "k", name));
             }
         }
         Instant at = point();

@@ -67,7 +67,7 @@ final class Group implements AutoCloseable {
             seats.add(thread);
             thread.execute(() -> sit(number));
         }
-        var unused =
+        var _ =
                 asks.scheduleWithFixedDelay(
                         this::ask,
                         0,

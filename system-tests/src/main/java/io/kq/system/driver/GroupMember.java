@@ -85,7 +85,7 @@ final class GroupMember implements Clients.Listener, AutoCloseable {
         long number = commits.incrementAndGet();
         history.write(t -> new Event.CommitAsked(t, number, name, partition, offset));
 
-        var unused =
+        var _ =
                 consumer.commit(partition, offset)
                         .whenComplete((done, failure) -> told(number, partition, failure));
     }

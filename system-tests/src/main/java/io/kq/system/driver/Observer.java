@@ -93,7 +93,7 @@ final class Observer implements AutoCloseable {
     }
 
     private static void repeat(ScheduledExecutorService on, Runnable turn, Duration every) {
-        var unused = on.scheduleWithFixedDelay(turn, 0, every.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = on.scheduleWithFixedDelay(turn, 0, every.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Asks each node for the state of all partitions, and writes down what is answered. */

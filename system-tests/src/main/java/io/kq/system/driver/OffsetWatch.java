@@ -56,7 +56,7 @@ final class OffsetWatch implements AutoCloseable {
             int p = partition;
             history.write(t -> new Event.Positioned(t, READER, p, 0));
         }
-        var unused =
+        var _ =
                 thread.scheduleWithFixedDelay(
                         this::turn,
                         0,

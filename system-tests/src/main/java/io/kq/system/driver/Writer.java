@@ -57,7 +57,7 @@ final class Writer implements AutoCloseable {
 
     void start() {
         long pauseNanos = (plan.pause().isZero() ? REFILL_INTERVAL : plan.pause()).toNanos();
-        var unused = ticks.scheduleWithFixedDelay(this::turn, 0, pauseNanos, TimeUnit.NANOSECONDS);
+        var _ = ticks.scheduleWithFixedDelay(this::turn, 0, pauseNanos, TimeUnit.NANOSECONDS);
     }
 
     /** One record to each partition that answers; without a pause, as many as may be under way. */
@@ -76,7 +76,7 @@ final class Writer implements AutoCloseable {
         byte[] bytes = WrittenValue.bytes(value, partition, (int) (written * 37 % SIZE_MAX));
         underWay.incrementAndGet(partition);
         history.write(t -> new Event.Sent(t, value, partition, acks));
-        var unused =
+        var _ =
                 producer.send(partition, bytes)
                         .whenComplete((offset, failure) -> {
                             underWay.decrementAndGet(partition);

@@ -14,52 +14,60 @@ final class EventText {
     /** Appends the event's line with its end. */
     static void write(Event event, StringBuilder to) {
         to.append("{\"t\":").append(event.nanos());
-        if (event instanceof Event.Sent e) {
-            value(kind(to, "sent"), e.value(), e.partition());
-            text(to, "acks", word(e.acks()));
-        } else if (event instanceof Event.Acked e) {
-            value(kind(to, "acked"), e.value(), e.partition());
-            number(to, "o", e.offset());
-        } else if (event instanceof Event.Failed e) {
-            value(kind(to, e.definite() ? "failed" : "unknown"), e.value(), e.partition());
-            text(to, "code", e.code());
-        } else if (event instanceof Event.Polled e) {
-            polled(kind(to, "polled"), e);
-        } else if (event instanceof Event.Positioned e) {
-            text(kind(to, "positioned"), "r", e.reader());
-            number(number(to, "p", e.partition()), "o", e.offset());
-        } else if (event instanceof TransactionEvent || event instanceof QueueEvent) {
-            ComponentEventText.write(event, to);
-        } else {
-            writeRest(event, to);
+        switch (event) {
+            case Event.Sent e -> {
+                value(kind(to, "sent"), e.value(), e.partition());
+                text(to, "acks", word(e.acks()));
+            }
+            case Event.Acked e -> {
+                value(kind(to, "acked"), e.value(), e.partition());
+                number(to, "o", e.offset());
+            }
+            case Event.Failed e -> {
+                value(kind(to, e.definite() ? "failed" : "unknown"), e.value(), e.partition());
+                text(to, "code", e.code());
+            }
+            case Event.Polled e -> polled(kind(to, "polled"), e);
+            case Event.Positioned e -> {
+                text(kind(to, "positioned"), "r", e.reader());
+                number(number(to, "p", e.partition()), "o", e.offset());
+            }
+            case TransactionEvent _, QueueEvent _ -> ComponentEventText.write(event, to);
+            default -> writeRest(event, to);
         }
         to.append("}\n");
     }
 
     private static void writeRest(Event event, StringBuilder to) {
-        if (event instanceof Event.Started e) {
-            text(kind(to, "started"), "topic", e.topic());
-            number(number(to, "partitions", e.partitions()), "replicas", e.replicas());
-            number(to, "minIsr", e.minIsr()).append(",\"kafka\":").append(e.kafkaProtocol());
-        } else if (event instanceof Event.Asked e) {
-            number(kind(to, "asked"), "q", e.question());
-        } else if (event instanceof Event.OffsetTold e) {
-            number(number(kind(to, "offset"), "q", e.question()), "p", e.partition());
-            text(to, "bound", word(e.bound()));
-            number(number(to, "epoch", e.leaderEpoch()), "o", e.offset());
-        } else if (event instanceof Event.StateTold e) {
-            number(number(kind(to, "state"), "q", e.question()), "p", e.partition());
-            number(number(to, "leader", e.leader()), "epoch", e.leaderEpoch());
-            number(to, "version", e.partitionEpoch()).append(",\"isr\":").append(numbers(e.isr()));
-        } else if (event instanceof Event.AdminTold e) {
-            number(kind(to, "admin"), "q", e.question());
-            text(text(text(to, "op", e.operation()), "name", e.name()), "code", e.code());
-            to.append(",\"definite\":").append(e.definite());
-        } else if (event instanceof Event.Marked e) {
-            text(text(kind(to, "mark"), "mark", word(e.mark())), "text", e.text());
-            to.append(",\"led\":").append(numbers(e.partitions()));
-        } else {
-            writeOfGroup(event, to);
+        switch (event) {
+            case Event.Started e -> {
+                text(kind(to, "started"), "topic", e.topic());
+                number(number(to, "partitions", e.partitions()), "replicas", e.replicas());
+                number(to, "minIsr", e.minIsr()).append(",\"kafka\":").append(e.kafkaProtocol());
+            }
+            case Event.Asked e -> number(kind(to, "asked"), "q", e.question());
+            case Event.OffsetTold e -> {
+                number(number(kind(to, "offset"), "q", e.question()), "p", e.partition());
+                text(to, "bound", word(e.bound()));
+                number(number(to, "epoch", e.leaderEpoch()), "o", e.offset());
+            }
+            case Event.StateTold e -> {
+                number(number(kind(to, "state"), "q", e.question()), "p", e.partition());
+                number(number(to, "leader", e.leader()), "epoch", e.leaderEpoch());
+                number(to, "version", e.partitionEpoch())
+                        .append(",\"isr\":")
+                        .append(numbers(e.isr()));
+            }
+            case Event.AdminTold e -> {
+                number(kind(to, "admin"), "q", e.question());
+                text(text(text(to, "op", e.operation()), "name", e.name()), "code", e.code());
+                to.append(",\"definite\":").append(e.definite());
+            }
+            case Event.Marked e -> {
+                text(text(kind(to, "mark"), "mark", word(e.mark())), "text", e.text());
+                to.append(",\"led\":").append(numbers(e.partitions()));
+            }
+            default -> writeOfGroup(event, to);
         }
     }
 

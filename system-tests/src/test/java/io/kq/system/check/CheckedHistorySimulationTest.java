@@ -100,7 +100,7 @@ class CheckedHistorySimulationTest {
 
         private void acknowledge() {
             if (!waiting.isEmpty()) {
-                int offset = waiting.remove(random.nextInt(waiting.size()));
+                int offset = waiting.remove(/* index */ random.nextInt(waiting.size()));
                 highWatermark = Math.max(highWatermark, offset + 1);
                 history.acked(log.get(offset), offset).highWatermark(1, highWatermark);
             }

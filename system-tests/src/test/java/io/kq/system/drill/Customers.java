@@ -42,8 +42,7 @@ final class Customers implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        var unused =
-                producer.send(new ProducerRecord<>("orders", "customer-" + number % COUNT, order));
+        var _ = producer.send(new ProducerRecord<>("orders", "customer-" + number % COUNT, order));
         return order;
     }
 

@@ -234,8 +234,7 @@ class DedicatedControllersIT {
                 new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
-            var unused =
-                    producer.send(new ProducerRecord<>(TRANSACTIONS, "kafka-" + survivor.id()));
+            var _ = producer.send(new ProducerRecord<>(TRANSACTIONS, "kafka-" + survivor.id()));
             producer.commitTransaction();
             committed.add("kafka-" + survivor.id());
         }

@@ -135,7 +135,7 @@ public enum KafkaClients implements Clients {
         public CompletableFuture<Long> send(int partition, byte[] value) {
             CompletableFuture<Long> offset = new CompletableFuture<>();
             try {
-                var unused =
+                var _ =
                         producer.send(
                                 new ProducerRecord<>(topic, partition, null, value),
                                 (metadata, failure) -> {

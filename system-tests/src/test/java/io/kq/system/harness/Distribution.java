@@ -26,7 +26,7 @@ public final class Distribution {
         try (Stream<Path> entries = Files.list(TARGET)) {
             return entries.filter(entry -> entry.getFileName().toString().startsWith("kq-"))
                     .filter(entry -> Files.isExecutable(entry.resolve("bin/kq")))
-                    .max(Comparator.comparing(Distribution::builtAt))
+                    .max(Comparator.comparingLong(Distribution::builtAt))
                     .orElseThrow()
                     .toAbsolutePath()
                     .normalize();

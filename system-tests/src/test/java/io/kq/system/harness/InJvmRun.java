@@ -66,7 +66,7 @@ final class InJvmRun {
      */
     void stopWithoutDraining() {
         stopped = true;
-        var unused = node.stop(false);
+        var _ = node.stop(false);
     }
 
     private void requireNoFault() {

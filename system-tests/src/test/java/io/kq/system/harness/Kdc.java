@@ -29,29 +29,6 @@ public final class Kdc implements AutoCloseable {
 
     public static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
-    private static final String KRB5_CONF =
-            """
-            [libdefaults]
-            default_realm = %1$s
-            clockskew = %4$d
-            udp_preference_limit = 1
-            dns_lookup_kdc = false
-            dns_lookup_realm = false
-            dns_uri_lookup = false
-            dns_canonicalize_hostname = false
-            rdns = false
-            qualify_shortname = ""
-            [realms]
-            %1$s = {
-              kdc = 127.0.0.1:%3$d
-            }
-            %2$s = {
-              kdc = 127.0.0.1:%3$d
-            }
-            [domain_realm]
-            localhost = %1$s
-            """;
-
     private static final String REALM_CONF =
             """
             %1$s = {
@@ -80,7 +57,29 @@ public final class Kdc implements AutoCloseable {
     public Kdc(Path directory, Duration clockSkew) throws IOException {
         this.directory = Files.createDirectories(directory);
         Files.writeString(
-                configuration(), KRB5_CONF.formatted(realm, partner, port, clockSkew.toSeconds()));
+                configuration(),
+                """
+                [libdefaults]
+                default_realm = %1$s
+                clockskew = %4$d
+                udp_preference_limit = 1
+                dns_lookup_kdc = false
+                dns_lookup_realm = false
+                dns_uri_lookup = false
+                dns_canonicalize_hostname = false
+                rdns = false
+                qualify_shortname = ""
+                [realms]
+                %1$s = {
+                  kdc = 127.0.0.1:%3$d
+                }
+                %2$s = {
+                  kdc = 127.0.0.1:%3$d
+                }
+                [domain_realm]
+                localhost = %1$s
+                """
+                        .formatted(realm, partner, port, clockSkew.toSeconds()));
         Files.writeString(
                 directory.resolve("kdc.conf"),
                 "[logging]\ndefault = FILE:"

@@ -36,7 +36,7 @@ public final class KerberosRealm implements AutoCloseable {
         kdc.create(userKeytab, principal(SERVER), principal(LAPTOP));
         try {
             // The JDK may still have the configuration of an earlier seed's KDC.
-            Subject unused = kdc.logIn(userKeytab, principal(SERVER));
+            Subject _ = kdc.logIn(userKeytab, principal(SERVER));
         } catch (LoginException e) {
             kdc.close();
             throw new IOException(e);

@@ -14,7 +14,7 @@ public final class StreamsCounterMain {
         try (StreamsCounter counter = new StreamsCounter(arguments[1], arguments[2], client)) {
             counter.startInstance(Path.of(arguments[3], "first"));
             counter.startInstance(Path.of(arguments[3], "second"));
-            byte[] unused = System.in.readAllBytes();
+            byte[] _ = System.in.readAllBytes();
         }
     }
 }

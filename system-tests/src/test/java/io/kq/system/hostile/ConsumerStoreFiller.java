@@ -119,7 +119,7 @@ record ConsumerStoreFiller(StoreFiller filler, Predicate<String> isFull) {
                 AlterShareOffsetsRequest.newBuilder().setGroup(group);
         range(0, partitionCount)
                 .forEach(i -> request.addOffsetsBuilder().setTopic(topic).setPartition(i));
-        var unused =
+        var _ =
                 ShareGroupServiceGrpc.newBlockingStub(filler.channel())
                         .alterShareOffsets(request.build());
     }

@@ -95,7 +95,7 @@ class FullStoresIT {
     void stop() {
         sockets.forEach(KafkaSocket::close);
         channel.shutdownNow();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         cluster.close();
     }
 
@@ -261,7 +261,7 @@ class FullStoresIT {
 
     private StoreFiller prepareTopics() {
         StoreFiller filler = new StoreFiller(channel, connect());
-        Object unused =
+        Object _ =
                 Futures.getUnchecked(
                         filler.register(
                                 LargestRequests.VALIDATED_TOPIC + "-value",
@@ -291,7 +291,7 @@ class FullStoresIT {
     private KafkaSocket connect() {
         KafkaSocket socket = new KafkaSocket(cluster.bootstrap());
         sockets.add(socket);
-        var unused = socket.call(Frame.of(new ApiVersionsRequestData(), 0));
+        var _ = socket.call(Frame.of(new ApiVersionsRequestData(), 0));
         return socket;
     }
 

@@ -111,7 +111,7 @@ class HostileClientsIT {
         bystander.awaitGoesOn("after all of it");
         eventually("memory is free again", () -> heapBytes() < heapBefore + 24L * MIB);
         bystander.close();
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         assertThat(cluster.node(0).isAlive()).isTrue();
         assertThat(cluster.node(0).log() + cluster.node(0).errors())
                 .doesNotContain("OutOfMemory", Bugs.MARKER);

@@ -185,7 +185,7 @@ record LargestRequests(String address, ManagedChannel channel, String registry) 
                         .addAllNames(names)
                         .build();
         return grpc(() -> {
-            var unused =
+            var _ =
                     ConfigServiceGrpc.newBlockingStub(channel)
                             .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                             .describeConfigs(request);

@@ -86,7 +86,7 @@ record StoreFiller(ManagedChannel channel, KafkaSocket kafka) {
 
     private static boolean isRejected(Future<?> call) {
         try {
-            Object unused = Futures.getUnchecked(call);
+            Object _ = Futures.getUnchecked(call);
             return false;
         } catch (UncheckedExecutionException failure) {
             RejectedException rejection =
@@ -117,10 +117,15 @@ record StoreFiller(ManagedChannel channel, KafkaSocket kafka) {
     }
 
     void schemas() {
-        String avro = "{\"type\":\"record\",\"name\":\"R%d\",\"doc\":\"%s\",\"fields\":[]}";
         String doc = "x".repeat(500_000);
         untilRejected(
-                1, i -> register("s" + i, SchemaFormat.SCHEMA_FORMAT_AVRO, avro.formatted(i, doc)));
+                1,
+                i ->
+                        register(
+                                "s" + i,
+                                SchemaFormat.SCHEMA_FORMAT_AVRO,
+                                "{\"type\":\"record\",\"name\":\"R%d\",\"doc\":\"%s\",\"fields\":[]}"
+                                        .formatted(i, doc)));
     }
 
     void acls() {

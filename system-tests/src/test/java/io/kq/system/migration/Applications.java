@@ -85,8 +85,7 @@ final class Applications implements AutoCloseable {
         launch(client);
         send(client);
         consume(client, 1);
-        var unused =
-                traffic.scheduleWithFixedDelay(() -> send(client), 0, 300, TimeUnit.MILLISECONDS);
+        var _ = traffic.scheduleWithFixedDelay(() -> send(client), 0, 300, TimeUnit.MILLISECONDS);
     }
 
     /** Leaves an event waiting for each of them. */
@@ -168,7 +167,7 @@ final class Applications implements AutoCloseable {
                         config ->
                                 new KafkaProducer<>(
                                         config, new StringSerializer(), new StringSerializer()));
-        var unused =
+        var _ =
                 producer.send(
                         new ProducerRecord<>(
                                 EVENTS.topic(), "key", Integer.toString(sent.incrementAndGet())));

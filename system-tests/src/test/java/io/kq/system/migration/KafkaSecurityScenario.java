@@ -34,17 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class KafkaSecurityScenario {
 
-    /** What the files leave out, because it has nothing to do with security. */
-    private static final String COMMON =
-            """
-            process.roles=broker,controller
-            node.id=0
-            controller.listener.names=CONTROLLER
-            controller.quorum.voters=0@127.0.0.1:9093
-            log.dirs=%s-kafka
-            log.cleaner.dedupe.buffer.size=2097152
-            """;
-
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:909(\\d)");
     private static final Pattern SECRET =
             Pattern.compile("secrets are not copied; set \\S+ or (\\S+)");
@@ -62,7 +51,7 @@ class KafkaSecurityScenario {
      * @param administrator a super user on port 9092
      * @param principalPrefix what comes before a user's name in ACLs
      */
-    private record Case(
+    record Case(
             String file, Map<Integer, Boolean> tls, Login administrator, String principalPrefix) {
         @Override
         public String toString() {
@@ -151,7 +140,16 @@ class KafkaSecurityScenario {
         String text =
                 Files.readString(Path.of("src/test/resources/kafka", file + ".properties"))
                                 .replace("DIRECTORY", directory.toString())
-                        + COMMON.formatted(file);
+                        + // What the files leave out, because it has nothing to do with security.
+                        """
+                        process.roles=broker,controller
+                        node.id=0
+                        controller.listener.names=CONTROLLER
+                        controller.quorum.voters=0@127.0.0.1:9093
+                        log.dirs=%s-kafka
+                        log.cleaner.dedupe.buffer.size=2097152
+                        """
+                                .formatted(file);
         Files.writeString(
                 directory.resolve(file + ".properties"),
                 ADDRESS.matcher(text)

@@ -2,6 +2,7 @@ package io.kq.system.migration;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +36,8 @@ import org.apache.kafka.common.requests.HeartbeatRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * One connection of Kafka's Java client. Unlike a producer it does not retry, so a rejection is a
@@ -76,17 +77,17 @@ final class Probe implements AutoCloseable {
         AdminClientConfig config = new AdminClientConfig(properties);
         try (Probe probe = new Probe(config)) {
             if (!probe.connect(config)) {
-                return REJECTED;
+                return Collections.unmodifiableMap(REJECTED);
             }
             Map<String, String> results = new TreeMap<>();
             for (Map.Entry<String, AbstractRequest> request : requests().entrySet()) {
                 Optional<AbstractResponse> response = probe.call(request.getValue());
                 if (response.isEmpty() && results.isEmpty()) {
-                    return REJECTED;
+                    return Collections.unmodifiableMap(REJECTED);
                 }
                 results.put(request.getKey(), response.map(Probe::result).orElse("disconnected"));
             }
-            return results;
+            return Collections.unmodifiableMap(results);
         }
     }
 
@@ -163,7 +164,10 @@ final class Probe implements AutoCloseable {
     private boolean connect(AdminClientConfig config) throws IOException {
         selector.connect(
                 ID,
-                ClientUtils.parseAndValidateAddresses(config).get(0),
+                ClientUtils.parseAndValidateAddresses(
+                                config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG),
+                                config.getString(AdminClientConfig.CLIENT_DNS_LOOKUP_CONFIG))
+                        .getFirst(),
                 Selectable.USE_DEFAULT_BUFFER_SIZE,
                 Selectable.USE_DEFAULT_BUFFER_SIZE);
         return pollUntil(() -> selector.isChannelReady(ID));

@@ -239,7 +239,7 @@ final class MirrorOperations implements AutoCloseable {
 
     private void failOver() {
         producer.beginTransaction();
-        var unused = producer.send(new ProducerRecord<>(FAILED_OVER, "undecided"));
+        var _ = producer.send(new ProducerRecord<>(FAILED_OVER, "undecided"));
         eventually(
                 "an open transaction is copied",
                 TIMEOUT,
@@ -324,7 +324,7 @@ final class MirrorOperations implements AutoCloseable {
         for (TopicPartition partition : partitions()) {
             String value = partition + " " + text;
             values.add(value);
-            var unused =
+            var _ =
                     sender.send(
                             new ProducerRecord<>(
                                     partition.topic(), partition.partition(), "", value));

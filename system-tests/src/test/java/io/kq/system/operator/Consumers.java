@@ -82,7 +82,7 @@ final class Consumers implements AutoCloseable {
             while (!closed) {
                 List<Answer> answers = worker.poll(POLL).stream().map(this::run).toList();
                 if (!answers.isEmpty()) {
-                    var unused = worker.acknowledge(answers);
+                    var _ = worker.acknowledge(answers);
                 }
             }
         }

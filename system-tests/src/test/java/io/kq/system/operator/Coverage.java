@@ -40,8 +40,8 @@ final class Coverage {
             Comparator<Action> preference =
                     Comparator.comparing((Action next) -> !planned.continuesAnew(plan, next))
                             .thenComparing(next -> planned.missingAfter(next) == 0)
-                            .thenComparing(next -> Collections.frequency(plan, next))
-                            .thenComparing(next -> -planned.missingAfter(next));
+                            .thenComparingInt(next -> Collections.frequency(plan, next))
+                            .thenComparingLong(next -> -planned.missingAfter(next));
             Action best = Collections.min(ACTIONS, preference);
             List<Action> equals =
                     ACTIONS.stream().filter(next -> preference.compare(next, best) == 0).toList();

@@ -49,14 +49,14 @@ final class Producers implements AutoCloseable {
                         .producer(site.bootstrap(), "checkout", Duration.ofMinutes(1));
         transactional.init();
         Contents local = site.model.topic(site.localTopic);
-        var unused =
+        var _ =
                 background.scheduleWithFixedDelay(
                         () -> writeLocal(local), 0, LOCAL_PAUSE_MILLIS, MILLISECONDS);
     }
 
     /** A send can fail while the nodes are stopped. Its record is then not owed. */
     private void writeLocal(Contents local) {
-        var unused = send(old, site.localTopic, 0, "local").thenAccept(local::add);
+        var _ = send(old, site.localTopic, 0, "local").thenAccept(local::add);
     }
 
     private KafkaProducer<String, String> idempotent() {
@@ -135,7 +135,7 @@ final class Producers implements AutoCloseable {
             ProducerRecord<String, String> record,
             long dueMillis) {
         CompletableFuture<Written> written = new CompletableFuture<>();
-        var unused =
+        var _ =
                 producer.send(
                         record,
                         (stored, failure) -> {

@@ -166,7 +166,7 @@ class QueueClientsIT {
                 checkRejections(stub, acknowledge(member, partition), accept);
             }
             for (int partition = 0; partition < 2; partition++) {
-                var unused =
+                var _ =
                         stub.acknowledge(
                                 acknowledge(member, partition).addAcknowledgements(accept).build());
             }

@@ -2,7 +2,6 @@ package io.kq.system.reads;
 
 import static io.kq.runtime.Eventually.eventually;
 import static io.kq.system.reads.RackCluster.subscription;
-import static io.kq.system.reads.RackCluster.values;
 import static io.kq.system.reads.RackCluster.write;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,7 +99,7 @@ class ReplicaReadsIT {
         }
         assertThat(consume("-t near --rack r1")).containsExactly("a", "b", "c");
         FetchData plain = cluster.fetchOnce(1, subscription("near", 0).setRack("r1"));
-        assertThat(values(plain)).containsExactly("a", "b", "c");
+        assertThat(RackCluster.values(plain)).containsExactly("a", "b", "c");
         assertThat(plain.getSource()).isEqualTo(ReadSource.READ_SOURCE_FOLLOWER);
         assertThat(
                         cluster.fetchOnce(0, subscription("near", 0).setRack("r1").setDirect(true))
@@ -166,7 +165,7 @@ class ReplicaReadsIT {
                             subscription("txn", 0)
                                     .setRack("r1")
                                     .setIsolation(IsolationLevel.ISOLATION_LEVEL_READ_COMMITTED));
-            assertThat(values(plain)).containsExactly("committed");
+            assertThat(RackCluster.values(plain)).containsExactly("committed");
             assertThat(plain.getLastStableOffset()).isEqualTo(4);
             try (Reader kafka = cluster.kafka("txn", 0, settings);
                     Reader kq = cluster.kq("txn", Position.EARLIEST, settings)) {
@@ -248,7 +247,7 @@ class ReplicaReadsIT {
                 "leaders answer again",
                 () -> {
                     FetchData data = cluster.fetchOnce(2, subscription("last", 1));
-                    return values(data).size() == 2
+                    return RackCluster.values(data).size() == 2
                             && data.getSource() == ReadSource.READ_SOURCE_UNSPECIFIED;
                 });
     }
@@ -309,7 +308,7 @@ class ReplicaReadsIT {
                 .isTrue();
         for (int partition = 0; partition < 3; partition++) {
             assertThat(latest(partition, true).getOffset()).isEqualTo(1);
-            assertThat(values(cluster.fetchOnce(2, subscription("last", partition))))
+            assertThat(RackCluster.values(cluster.fetchOnce(2, subscription("last", partition))))
                     .containsExactly("old" + partition);
             assertThat(
                             cluster.fetchOnce(2, subscription("last", partition).setOffset(5))

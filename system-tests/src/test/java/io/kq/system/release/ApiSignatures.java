@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +81,7 @@ final class ApiSignatures {
                     .filter(line -> line.startsWith(ABSTRACT) && !released.contains(line))
                     .forEach(line -> breaks.add("must now be implemented: " + line));
         }
-        return breaks;
+        return Collections.unmodifiableList(breaks);
     }
 
     /**

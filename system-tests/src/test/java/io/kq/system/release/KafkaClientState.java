@@ -34,7 +34,7 @@ final class KafkaClientState {
         KafkaConsumer<String, String> member = member(arguments[0]);
         member.subscribe(List.of(LEDGER.topic()));
         while (member.assignment().isEmpty()) {
-            var unused = member.poll(Duration.ofMillis(100));
+            var _ = member.poll(Duration.ofMillis(100));
         }
         member.commitSync(Map.of(LEDGER, new OffsetAndMetadata(1, "metadata")));
 

@@ -93,8 +93,11 @@ class ReleasedDataIT {
         ReleasedState released = unpack(release, "killed");
         FileTrees.delete(node.dataDirectory().resolve("raft"));
         node.writeConfigFile();
-        String restore = "kq server restore kq.backup --execute --config '%s'";
-        Ran restored = Shell.in(released.directory()).run(restore.formatted(node.configFile()));
+        Ran restored =
+                Shell.in(released.directory())
+                        .run(
+                                "kq server restore kq.backup --execute --config '%s'"
+                                        .formatted(node.configFile()));
         assertThat(restored.exitCode()).as(restored.err()).isZero();
         startAndAwaitHealthy();
         // A restored cluster has a new id.

@@ -89,8 +89,11 @@ class ReleasedPromisesIT {
         String time = Files.readString(released.directory().resolve("before-purge.txt")).strip();
         node.writeConfigFile();
         // Without --force, the command watches the former owner's heartbeat for 30 s.
-        String restore = "kq server restore --from-bucket --execute --force --at %s --config '%s'";
-        Ran restored = Shell.in(directory).run(restore.formatted(time, node.configFile()));
+        Ran restored =
+                Shell.in(directory)
+                        .run(
+                                "kq server restore --from-bucket --execute --force --at %s --config '%s'"
+                                        .formatted(time, node.configFile()));
         assertThat(restored.exitCode()).as(restored.err()).isZero();
         startAndAwaitHealthy();
 

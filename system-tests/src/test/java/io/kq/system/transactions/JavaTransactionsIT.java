@@ -70,7 +70,7 @@ class JavaTransactionsIT {
                 producer.beginTransaction();
                 List<String> values = List.of(round + "a", round + "b", round + "c");
                 for (int i = 0; i < values.size(); i++) {
-                    var unused = producer.send(record("outcomes", i % 2, values.get(i)));
+                    var _ = producer.send(record("outcomes", i % 2, values.get(i)));
                 }
                 if (round % 3 == 0) {
                     producer.commitTransaction();
@@ -115,7 +115,7 @@ class JavaTransactionsIT {
             write(zombie, "fencing", "zombie");
             try (KqTransactionalProducer successor = clients.producer("fencing")) {
                 write(successor, "fencing", "a");
-                var unused = zombie.send(record("fencing", 1, "zombie"));
+                var _ = zombie.send(record("fencing", 1, "zombie"));
 
                 assertRejected(ErrorCode.FENCED_PRODUCER_EPOCH, zombie::commitTransaction);
                 assertRejected(ErrorCode.FENCED_PRODUCER_EPOCH, zombie::abortTransaction);
@@ -147,7 +147,7 @@ class JavaTransactionsIT {
         clients.createTopics("ending");
         try (KqTransactionalProducer slow = clients.producer("slow", Duration.ofMillis(300))) {
             slow.beginTransaction();
-            var unused = slow.send(record("ending", 0, "slow"));
+            var _ = slow.send(record("ending", 0, "slow"));
             clients.awaitState("slow", TransactionListing.State.COMPLETE_ABORT);
             assertThatThrownBy(slow::commitTransaction).isInstanceOf(RejectedException.class);
         }
@@ -162,7 +162,7 @@ class JavaTransactionsIT {
         clients.createTopics("failing");
         try (KqTransactionalProducer producer = clients.producer("failing")) {
             write(producer, "failing", "a");
-            var unused = producer.send(record("failing", 9, "nowhere"));
+            var _ = producer.send(record("failing", 9, "nowhere"));
 
             assertRejected(ErrorCode.PARTITION_NOT_FOUND, producer::commitTransaction);
             producer.abortTransaction();

@@ -73,8 +73,7 @@ class MirrorClusterScenario {
                                         "east",
                                         new MirrorCommand.Promote(
                                                 List.of(), false, Operator.TIMEOUT));
-                var unused =
-                        operator.await(TOPIC, one -> one.state() == MirrorPartition.State.SEALED);
+                var _ = operator.await(TOPIC, one -> one.state() == MirrorPartition.State.SEALED);
                 west.stopNode(admin.describeQuorum().join().leader());
                 producer.send(Side.record(TOPIC, "c")).get();
                 producer.commitTransaction();

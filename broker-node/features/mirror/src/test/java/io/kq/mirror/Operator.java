@@ -98,7 +98,7 @@ record Operator(KqAdmin admin, String mirror, List<String> accepted) {
     }
 
     void awaitEnd(String topic, long offset) {
-        var unused = await(topic, one -> one.endOffset() == offset);
+        var _ = await(topic, one -> one.endOffset() == offset);
     }
 
     /** Returns the reason. */

@@ -104,7 +104,7 @@ class OidcClientIT {
                                         List.of("public"),
                                         "keys",
                                         List.of(signer.key().toPublicJWK().toJSONObject()))));
-        var unused = client.verifier().refresh();
+        var _ = client.verifier().refresh();
     }
 
     private String issue(String claim, @Nullable String value) {

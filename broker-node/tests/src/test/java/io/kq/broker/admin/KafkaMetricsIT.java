@@ -62,8 +62,7 @@ class KafkaMetricsIT {
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             for (int partition = 0; partition < NODES; partition++) {
                 for (int i = 0; i < 10 * (partition + 1); i++) {
-                    var unused =
-                            producer.send(new ProducerRecord<>("t", partition, null, new byte[8]));
+                    var _ = producer.send(new ProducerRecord<>("t", partition, null, new byte[8]));
                 }
                 offsets.put(new TopicPartition("t", partition), new OffsetAndMetadata(4));
             }

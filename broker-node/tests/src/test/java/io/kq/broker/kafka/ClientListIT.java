@@ -163,7 +163,7 @@ class ClientListIT {
                         .usePlaintext()
                         .userAgent("dashboard/7")
                         .build();
-        var unused =
+        var _ =
                 ClientServiceGrpc.newBlockingStub(channel)
                         .listClients(ListClientsRequest.getDefaultInstance());
         assertThat(list("", "dashboard/7", true)).hasSize(1);
@@ -176,7 +176,7 @@ class ClientListIT {
     @Test
     void theListSaysWhatItLeavesOut() {
         try (RawKafkaClient client = cluster.connect(1).clientId("<b>" + "x".repeat(1000))) {
-            var unused = client.call(new MetadataRequestData(), 12, MetadataResponseData.class);
+            var _ = client.call(new MetadataRequestData(), 12, MetadataResponseData.class);
         }
         ClientList list = operator.listClients(new Filter("", "<b>", false)).join();
         assertThat(list.clients())

@@ -49,7 +49,7 @@ class ConnectionRateIT {
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
         try {
-            var unused =
+            var _ =
                     HealthGrpc.newBlockingStub(channel)
                             .check(HealthCheckRequest.getDefaultInstance());
         } finally {

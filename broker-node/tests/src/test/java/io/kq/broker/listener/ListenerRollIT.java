@@ -174,7 +174,7 @@ class ListenerRollIT {
     }
 
     private static void createTopic(Channel channel, String name) {
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(channel)
                         .createTopic(CreateTopicRequest.newBuilder().setName(name).build());
     }

@@ -297,7 +297,7 @@ class RestApiIT {
         int id =
                 rest.register(
                         "shown-value", "AVRO", RECORD.formatted("{'name':'shown','type':'int'}"));
-        CreateTopicResponse unused =
+        CreateTopicResponse _ =
                 TopicServiceGrpc.newBlockingStub(node.channel())
                         .createTopic(
                                 CreateTopicRequest.newBuilder()

@@ -19,6 +19,7 @@ import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -133,7 +134,7 @@ public final class WireProbe implements AutoCloseable {
                     reads.add(read(data));
                 }
             }
-            return reads;
+            return Collections.unmodifiableList(reads);
         } catch (StatusRuntimeException noAnswer) {
             return List.of();
         }

@@ -54,7 +54,7 @@ final class Background {
     private void repeat(String name, Runnable life) {
         ExecutorService thread = Threads.single(name);
         threads.add(thread);
-        var unused =
+        var _ =
                 CompletableFuture.runAsync(() -> liveUntilStopped(name, life), thread)
                         .whenComplete((done, failure) -> bug.compareAndSet(null, failure));
     }

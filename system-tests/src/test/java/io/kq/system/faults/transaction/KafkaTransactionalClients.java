@@ -184,7 +184,7 @@ public record KafkaTransactionalClients(boolean classic, ClientProfile profile)
                             offset.completeExceptionally(unknownOutcome(failure));
                         }
                     };
-            var unused = call(() -> producer.send(record, callback));
+            var _ = call(() -> producer.send(record, callback));
             return offset;
         }
 

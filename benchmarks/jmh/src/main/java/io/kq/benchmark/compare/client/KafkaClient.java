@@ -135,7 +135,7 @@ public record KafkaClient(String bootstrap, Optional<Path> ca, Map<String, Strin
         @Override
         public void send(int partition, byte @Nullable [] key, byte[] value) {
             Integer chosen = partition == ANY_PARTITION ? null : partition;
-            var unused = producer.send(new ProducerRecord<>(topic, chosen, key, value), callback);
+            var _ = producer.send(new ProducerRecord<>(topic, chosen, key, value), callback);
         }
 
         @Override

@@ -80,7 +80,7 @@ public record CoordinatorFailoverLoad() implements Load {
             while (highest.get() < target && !Thread.currentThread().isInterrupted()) {
                 pace.next();
                 long offset = ++sent;
-                var unused =
+                var _ =
                         member.commitAsync(Map.of(partition, GroupOffset.of(offset)))
                                 .whenComplete((done, failure) -> ended(offset, failure == null));
                 member.poll(Duration.ZERO);

@@ -53,7 +53,7 @@ record Jobs(Round round, String topic, String group) {
         long before = round.topics().recordCount(topic);
         try (var producer = round.kafkaClient().producer(Map.of("batch.size", 64 << 10))) {
             for (int i = 0; i < count; i++) {
-                var unused = producer.send(job.apply(i));
+                var _ = producer.send(job.apply(i));
             }
         }
         Checks.equal("records in the log", before + count, round.topics().recordCount(topic));

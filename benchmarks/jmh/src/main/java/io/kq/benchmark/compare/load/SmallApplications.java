@@ -152,7 +152,7 @@ final class SmallApplications implements AutoCloseable {
                     transactions,
                     number -> {
                         producer.beginTransaction();
-                        var unused = producer.send(record(number));
+                        var _ = producer.send(record(number));
                         producer.flush();
                         producer.commitTransaction();
                     });

@@ -57,7 +57,7 @@ public record TransactionLoad(int producerCount) implements Load {
         for (long number = first; number < first + RECORDS; number++) {
             byte[] value = ByteBuffer.allocate(VALUE_BYTES).putLong(number).array();
             int partition = (int) (number % PARTITIONS);
-            var unused = producer.send(new ProducerRecord<>(topic, partition, null, value));
+            var _ = producer.send(new ProducerRecord<>(topic, partition, null, value));
             committed.add(number);
         }
         // Otherwise EndTxn can overtake the records, which with Kafka ends the producer.

@@ -69,7 +69,7 @@ final class Workers implements AutoCloseable {
     }
 
     void awaitEnd(long nanosMax) throws InterruptedException {
-        boolean unused = ended.await(nanosMax, TimeUnit.NANOSECONDS);
+        boolean _ = ended.await(nanosMax, TimeUnit.NANOSECONDS);
     }
 
     /** Waits until all tasks have set up their clients. */

@@ -62,7 +62,7 @@ final class CommitLoad {
 
     /** Starts without members. */
     CommitLoad() {
-        var unused = timer.scheduleAtFixedRate(this::nextSlot, 0, SLOT_NANOS, TimeUnit.NANOSECONDS);
+        var _ = timer.scheduleAtFixedRate(this::nextSlot, 0, SLOT_NANOS, TimeUnit.NANOSECONDS);
     }
 
     /** Any thread. */
@@ -107,7 +107,7 @@ final class CommitLoad {
     }
 
     private void watch(CompletableFuture<Void> response) {
-        var unused =
+        var _ =
                 response.whenComplete((done, failure) -> {
                     if (failure != null) {
                         firstFailure.completeExceptionally(failure);

@@ -42,7 +42,7 @@ final class KafkaConnection {
     static CompletableFuture<KafkaConnection> open(Bootstrap bootstrap) {
         ChannelFuture connecting = bootstrap.handler(new Framing()).connect();
         CompletableFuture<KafkaConnection> opened = new CompletableFuture<>();
-        var unused =
+        var _ =
                 connecting.addListener(done -> {
                     if (done.isSuccess()) {
                         opened.complete(new KafkaConnection(connecting.channel()));
@@ -81,12 +81,12 @@ final class KafkaConnection {
     }
 
     void close() {
-        var unused = channel.close();
+        var _ = channel.close();
     }
 
     private void send(ByteBuffer frame, CompletableFuture<ByteBuffer> received) {
         pending.add(received);
-        var unused =
+        var _ =
                 channel.writeAndFlush(Unpooled.wrappedBuffer(frame))
                         .addListener(written -> {
                             if (!written.isSuccess()) {

@@ -21,7 +21,7 @@ final class Requests {
         List<CompletableFuture<T>> responses = new ArrayList<>();
         for (int i = from; i < to; i++) {
             if (responses.size() >= IN_FLIGHT_MAX) {
-                var unused = responses.get(responses.size() - IN_FLIGHT_MAX).join();
+                var _ = responses.get(responses.size() - IN_FLIGHT_MAX).join();
             }
             responses.add(bounded(request.apply(i)));
         }

@@ -71,7 +71,7 @@ final class LightBroker {
                         host.sessionLoop(),
                         Clock.system(),
                         host.faults());
-        var unused = lifecycle.start();
+        var _ = lifecycle.start();
     }
 
     private Endpoint endpoint(String listener) {
@@ -95,7 +95,7 @@ final class LightBroker {
     void kill() {
         port.shutdownNow();
         feed.close();
-        var unused = lifecycle.stop();
+        var _ = lifecycle.stop();
     }
 
     private final class SessionEvents implements BrokerLifecycle.StateListener {

@@ -43,7 +43,7 @@ final class Subscriber implements AutoCloseable {
     /** Opens the feed at its current index. */
     synchronized Subscriber follow() {
         following = true;
-        var unused = follower.start();
+        var _ = follower.start();
         return this;
     }
 

@@ -46,7 +46,7 @@ final class Topics implements AutoCloseable {
     }
 
     void delete(String name) {
-        var unused =
+        var _ =
                 stub().deleteTopic(
                                 DeleteTopicRequest.newBuilder()
                                         .setRequestId(UUID.randomUUID().toString())

@@ -47,7 +47,7 @@ record Cutover(Job job, List<String> named) {
     /** Returns the copies once all are sealed, or as they are at the deadline. */
     List<MirrorPartition> seal(State state, long deadlineNanos) {
         List<MirrorPartition> copies = new ArrayList<>();
-        var unused =
+        var _ =
                 job.await(
                         deadlineNanos,
                         () -> {
@@ -91,7 +91,7 @@ record Cutover(Job job, List<String> named) {
                                         .orElseThrow()
                                         .in(state, requireNonNull(ends.get(topic.name()))))
                         .toList());
-        var unused =
+        var _ =
                 job.await(
                         job.deadline(PROPAGATION_TIMEOUT),
                         () ->
@@ -124,7 +124,7 @@ record Cutover(Job job, List<String> named) {
 
     /** Needs no source. The leaders abort open transactions before they report a sealed log. */
     MirrorTask failOver(Duration timeout) {
-        var unused = job.target().link();
+        var _ = job.target().link();
         Report report = risks();
         List<MirrorPartition> copies = seal(State.FAILING_OVER, job.deadline(timeout));
         List<MirrorPartition> assessed = copies.stream().map(job.status()::withSourceEnd).toList();

@@ -68,7 +68,7 @@ record Fence(Job job) {
         if (topics.isEmpty()) {
             return;
         }
-        var unused = job.source().cluster().requireSourceOf(job.target().link());
+        var _ = job.source().cluster().requireSourceOf(job.target().link());
         Set<AclBinding> acls =
                 job.source().admin().acls().map(SourceAcls::bindings).orElse(Set.of());
         List<String> fenced =

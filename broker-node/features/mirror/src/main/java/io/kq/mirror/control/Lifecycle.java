@@ -101,7 +101,7 @@ record Lifecycle(Job job) {
         job.status().sync().allRules(round, reverse);
         job.status().schemas().all(round, reverse);
         try {
-            var unused = new GroupSync(round).read(false);
+            var _ = new GroupSync(round).read(false);
         } catch (SourceException e) {
             round.report().differs(e.getMessage());
         }
@@ -160,7 +160,7 @@ record Lifecycle(Job job) {
                     job.subject() + " already exists. --replace changes its filters.");
         }
         MirrorLink link = job.unfinishedLink();
-        var unused = cluster.requireSourceOf(link);
+        var _ = cluster.requireSourceOf(link);
         if (link.selection().keepDeleted() != command.selection().keepDeleted()) {
             throw Job.refusal("--keep-deleted cannot be changed.");
         }
@@ -170,7 +170,7 @@ record Lifecycle(Job job) {
     MirrorTask pause() {
         job.put(job.unfinishedLink().next(MirrorLink.State.PAUSED));
         // A leader that has reported appends nothing more.
-        var unused = job.target().describe(job.target().readOnlyTopics(List.of()));
+        var _ = job.target().describe(job.target().readOnlyTopics(List.of()));
         return MirrorTask.finished(job.subject() + " is paused.");
     }
 
@@ -354,7 +354,7 @@ record Lifecycle(Job job) {
             return;
         }
         try {
-            var unused = job.status().watchLateWrites(job.round(Round.Mode.COMPARE, List.of()));
+            var _ = job.status().watchLateWrites(job.round(Round.Mode.COMPARE, List.of()));
         } catch (SourceException | RejectedException e) {
             report.warn("The source was not checked for late writes: " + e.getMessage());
         }

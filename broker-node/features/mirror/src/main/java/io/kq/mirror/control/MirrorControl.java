@@ -165,21 +165,17 @@ public final class MirrorControl {
     }
 
     static MirrorTask dispatch(Job job, MirrorCommand command) {
-        if (command instanceof MirrorCommand.Create create) {
-            return new Lifecycle(job).create(create);
-        } else if (command instanceof MirrorCommand.Pause) {
-            return new Lifecycle(job).pause();
-        } else if (command instanceof MirrorCommand.Resume resume) {
-            return new Lifecycle(job).resume(resume);
-        } else if (command instanceof MirrorCommand.Resync resync) {
-            return new Lifecycle(job).resync(resync);
-        } else if (command instanceof MirrorCommand.Verify verify) {
-            return new Verification(job, verify.topics(), verify.accepted()).run();
-        } else if (command instanceof MirrorCommand.Promote promote) {
-            return new Promotion(job, promote).run();
-        } else if (command instanceof MirrorCommand.Failover failover) {
-            return new Cutover(job, failover.topics()).failOver(failover.timeout());
-        }
-        return new Lifecycle(job).delete((MirrorCommand.Delete) command);
+        return switch (command) {
+            case MirrorCommand.Create create -> new Lifecycle(job).create(create);
+            case MirrorCommand.Pause _ -> new Lifecycle(job).pause();
+            case MirrorCommand.Resume resume -> new Lifecycle(job).resume(resume);
+            case MirrorCommand.Resync resync -> new Lifecycle(job).resync(resync);
+            case MirrorCommand.Verify verify ->
+                    new Verification(job, verify.topics(), verify.accepted()).run();
+            case MirrorCommand.Promote promote -> new Promotion(job, promote).run();
+            case MirrorCommand.Failover failover ->
+                    new Cutover(job, failover.topics()).failOver(failover.timeout());
+            case MirrorCommand.Delete delete -> new Lifecycle(job).delete(delete);
+        };
     }
 }

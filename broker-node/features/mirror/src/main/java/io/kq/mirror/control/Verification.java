@@ -110,7 +110,7 @@ record Verification(Job job, List<String> named, List<String> accepted) {
         Target target = job.target();
         GroupSnapshot snapshot = snapshot(round.whole());
         List<MirrorPartition> copies = new ArrayList<>();
-        var unused =
+        var _ =
                 job.await(
                         job.deadline(timeout),
                         () -> {

@@ -268,7 +268,7 @@ public final class LedLog implements CopyLog {
         open.forEach((producerId, firstOffset) -> {
             ProducerState state = requireNonNull(states.get(producerId));
             // After a failure, the transaction is still open at the next call.
-            var unused =
+            var _ =
                     localBroker
                             .requests()
                             .log()

@@ -90,7 +90,7 @@ record RegistryPass(
                 throw e;
             }
             // Throws if the login has failed.
-            var unused = index.subjects(false);
+            var _ = index.subjects(false);
             return Optional.empty();
         }
     }

@@ -179,7 +179,7 @@ public final class SchemaSync {
             }
         } else if (readLock.tryLock()) {
             try {
-                var unused = source.cluster().requireSourceOf(target.link());
+                var _ = source.cluster().requireSourceOf(target.link());
                 whileActive(target, () -> new ImportMode(target).enter(false));
                 pass.copyAll(warning -> {});
             } finally {
@@ -230,7 +230,7 @@ public final class SchemaSync {
         RegistryPass pass = pass(target, source);
         // A registry can outlive its brokers, but only they tell whose it is.
         if (!progress.follows(pass.url())) {
-            var unused = source.cluster().requireSourceOf(target.link());
+            var _ = source.cluster().requireSourceOf(target.link());
         }
         return new LateSchemas(target)
                 .copyFrom(RegistryCopy.readInBulk(pass.source(), warning -> {})).stream()

@@ -81,7 +81,7 @@ public final class LinkSync {
                 round.intent().reverse()
                         ? Takeover.ofReverse(round.link().selection())
                         : Takeover.NONE;
-        var unused = acls(round, takeover, true);
+        var _ = acls(round, takeover, true);
         round.part(Part.USERS, new UserSync(round, takeover)::sync);
     }
 

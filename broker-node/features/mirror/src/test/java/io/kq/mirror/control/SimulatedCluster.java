@@ -149,26 +149,19 @@ final class SimulatedCluster implements LocalCluster {
     }
 
     private Decision<?> decide(MetadataOperation<?> operation, Turn turn) {
-        if (operation instanceof MirrorOperation change) {
-            return new MirrorDecisions(topics).decide(change, image, turn);
-        } else if (operation instanceof MetadataOperation.CreateTopic create) {
-            return topics.create(create, new ValidatedTopics(), image, turn);
-        } else if (operation instanceof MetadataOperation.DeleteTopic delete) {
-            return topics.delete(delete, image);
-        } else if (operation instanceof MetadataOperation.AddPartitions add) {
-            return topics.addPartitions(add, image);
-        } else if (operation instanceof MetadataOperation.AlterTopicConfigs alter) {
-            return ConfigDecisions.alter(alter, image);
-        } else if (operation instanceof MetadataOperation.CreateAcls create) {
-            return AclDecisions.create(create, image, LIMIT);
-        } else if (operation instanceof MetadataOperation.DeleteAcls delete) {
-            return AclDecisions.delete(delete, image);
-        } else if (operation instanceof MetadataOperation.AlterQuotas alter) {
-            return QuotaDecisions.alter(alter, image, LIMIT);
-        } else if (operation instanceof AlterMemberships alter) {
-            return MembershipDecisions.alter(alter, image, LIMIT);
-        }
-        return UserDecisions.alter((AlterScramCredentials) operation, image, LIMIT);
+        return switch (operation) {
+            case MirrorOperation change -> new MirrorDecisions(topics).decide(change, image, turn);
+            case MetadataOperation.CreateTopic create ->
+                    topics.create(create, new ValidatedTopics(), image, turn);
+            case MetadataOperation.DeleteTopic delete -> topics.delete(delete, image);
+            case MetadataOperation.AddPartitions add -> topics.addPartitions(add, image);
+            case MetadataOperation.AlterTopicConfigs alter -> ConfigDecisions.alter(alter, image);
+            case MetadataOperation.CreateAcls create -> AclDecisions.create(create, image, LIMIT);
+            case MetadataOperation.DeleteAcls delete -> AclDecisions.delete(delete, image);
+            case MetadataOperation.AlterQuotas alter -> QuotaDecisions.alter(alter, image, LIMIT);
+            case AlterMemberships alter -> MembershipDecisions.alter(alter, image, LIMIT);
+            default -> UserDecisions.alter((AlterScramCredentials) operation, image, LIMIT);
+        };
     }
 
     private void apply(List<MetadataRecord> records) {

@@ -19,7 +19,7 @@ class TasksTest {
         Tasks tasks = new Tasks(clock);
         UUID id = new UUID(1, 1);
         CompletableFuture<Task> started = new CompletableFuture<>();
-        var unused =
+        var _ =
                 tasks.start(
                         id,
                         task -> {

@@ -181,7 +181,7 @@ public final class SecuredCluster implements AutoCloseable {
 
     /** Creates ACLs. All nodes enforce them when this returns. */
     void add(List<AclBinding> acls) {
-        var unused =
+        var _ =
                 AclServiceGrpc.newBlockingStub(grpcAs(0, ROOT))
                         .createAcls(
                                 CreateAclsRequest.newBuilder()
@@ -191,7 +191,7 @@ public final class SecuredCluster implements AutoCloseable {
     }
 
     void createTopic(String name) {
-        var unused =
+        var _ =
                 TopicServiceGrpc.newBlockingStub(grpcAs(0, ROOT))
                         .createTopic(CreateTopicRequest.newBuilder().setName(name).build());
         cluster.awaitApplied();

@@ -120,16 +120,13 @@ final class Normalizer {
     }
 
     private JsonElement value(String field, Object value) {
-        if (value == null) {
-            return new JsonPrimitive("null");
-        } else if (value instanceof Message) {
-            return message(value);
-        } else if (value instanceof MemoryRecords records) {
-            return batches(records);
-        } else if (value instanceof Collection<?> elements) {
-            return list(field, elements);
-        }
-        return new JsonPrimitive(text(field, value));
+        return switch (value) {
+            case null -> new JsonPrimitive("null");
+            case Message _ -> message(value);
+            case MemoryRecords records -> batches(records);
+            case Collection<?> elements -> list(field, elements);
+            default -> new JsonPrimitive(text(field, value));
+        };
     }
 
     private String text(String field, Object value) {

@@ -27,8 +27,8 @@ import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
  * A group member that is not a consumer. Like a Kafka Connect worker, it is built on the Java
@@ -79,10 +79,12 @@ final class Worker implements AutoCloseable {
                         TIMEOUT_MILLIS,
                         log,
                         new ClusterResourceListeners());
-        metadata.bootstrap(ClientUtils.parseAndValidateAddresses(config));
+        List<String> servers = config.getList(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG);
+        ClientUtils.maybeBootstrapMetadataSynchronously(config, servers, metadata);
         NetworkClient network =
                 ClientUtils.createNetworkClient(
                         config,
+                        servers,
                         metrics,
                         name,
                         log,

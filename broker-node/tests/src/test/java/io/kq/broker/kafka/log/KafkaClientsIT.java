@@ -155,8 +155,7 @@ class KafkaClientsIT {
                                         2000))) {
                     for (int i = 0; i < 100; i++) {
                         sent.add(codec + " " + acks + " " + i + " padding".repeat(20));
-                        var unused =
-                                producer.send(record(partition, bytes(sent.get(sent.size() - 1))));
+                        var _ = producer.send(record(partition, bytes(sent.get(sent.size() - 1))));
                     }
                 }
                 eventually(
@@ -294,7 +293,7 @@ class KafkaClientsIT {
         try (KafkaProducer<byte[], byte[]> producer =
                 cluster.producer(Map.of("linger.ms", 60_000))) {
             for (long timestamp : new long[] {10, 30, 20, 25}) {
-                var unused =
+                var _ =
                         producer.send(
                                 new ProducerRecord<>(
                                         "offsets", 0, timestamp, null, bytes("at " + timestamp)));
@@ -348,7 +347,7 @@ class KafkaClientsIT {
             List<String> sent = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
                 sent.add("record " + i);
-                var unused = producer.send(record(partition, bytes("record " + i)));
+                var _ = producer.send(record(partition, bytes("record " + i)));
                 if (i == 100) {
                     admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).all().get();
                 }

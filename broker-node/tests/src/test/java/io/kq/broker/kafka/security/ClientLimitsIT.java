@@ -242,7 +242,7 @@ class ClientLimitsIT {
         try (var consumer = cluster.nodes().consumer(config)) {
             Callable<Set<String>> assigned =
                     () -> {
-                        var unused = consumer.poll(Duration.ofMillis(20));
+                        var _ = consumer.poll(Duration.ofMillis(20));
                         return consumer.assignment().stream()
                                 .map(TopicPartition::topic)
                                 .collect(Collectors.toSet());

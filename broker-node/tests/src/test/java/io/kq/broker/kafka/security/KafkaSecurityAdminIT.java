@@ -317,7 +317,7 @@ class KafkaSecurityAdminIT {
                 ScramCredential.ofPassword(
                         io.kq.protocol.scram.ScramMechanism.SCRAM_SHA_256, "secret", 4096);
         var users = UserServiceGrpc.newBlockingStub(cluster.grpcAs(1, SecuredCluster.ROOT));
-        var unused =
+        var _ =
                 users.alterScramCredentials(
                         AlterScramCredentialsRequest.newBuilder()
                                 .setUser("grace")

@@ -124,7 +124,7 @@ class KafkaShareIT {
             ProducerRecord<byte[], byte[]> record =
                     new ProducerRecord<>(topic, bytes("k" + i), bytes("v" + i));
             record.headers().add("trace", bytes("t" + i));
-            var unused = producer.send(record);
+            var _ = producer.send(record);
         }
         producer.flush();
     }

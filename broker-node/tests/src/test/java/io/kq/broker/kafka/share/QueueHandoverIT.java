@@ -77,7 +77,7 @@ class QueueHandoverIT {
                             .create(3);
             try (var producer = cluster.producer(Map.of())) {
                 for (int i = 0; i < KEYS * 200_000 / JOB.toMillis(); i++) {
-                    var unused = producer.send(queue.job("key-" + i % KEYS, 1, 0));
+                    var _ = producer.send(queue.job("key-" + i % KEYS, 1, 0));
                 }
             }
             JobWorkers workers = new JobWorkers(queue, client, 6, JOB);

@@ -670,7 +670,7 @@ class ScheduledJobsIT {
         try (workers;
                 var sender = cluster.producer(Map.of("compression.type", codec))) {
             for (int i = 0; i < count; i++) {
-                var unused =
+                var _ =
                         sender.send(
                                 queue.job(
                                         "job-" + i, 1_000, inMillis(random.nextInt(spreadMillis))));

@@ -43,9 +43,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(Lifecycle.PER_CLASS)
 class SchemaValidationIT {
 
-    private static final String ORDER =
-            "{'type':'record','name':'shop.Order','doc':'%s','fields':[{'name':'count','type':'int'},{'name':'note','type':'string'}]}";
-
     /** The count 1 and an empty note. */
     private static final byte[] VALID = {2, 0};
 
@@ -73,7 +70,11 @@ class SchemaValidationIT {
     }
 
     private int register(String subject, String doc) {
-        return rest.register(subject, "AVRO", ORDER.formatted(doc));
+        return rest.register(
+                subject,
+                "AVRO",
+                "{'type':'record','name':'shop.Order','doc':'%s','fields':[{'name':'count','type':'int'},{'name':'note','type':'string'}]}"
+                        .formatted(doc));
     }
 
     private static Record value(byte[] bytes) {

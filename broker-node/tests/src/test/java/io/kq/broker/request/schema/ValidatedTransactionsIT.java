@@ -158,7 +158,7 @@ class ValidatedTransactionsIT {
             KafkaProducer<byte[], byte[]> producer, String topic, List<byte[]> values) {
         producer.beginTransaction();
         for (byte[] value : values) {
-            var unused = producer.send(new ProducerRecord<>(topic, value));
+            var _ = producer.send(new ProducerRecord<>(topic, value));
         }
         producer.flush();
     }
@@ -189,7 +189,7 @@ class ValidatedTransactionsIT {
         assertThat(produce(ended, topic, values(topic, 40)))
                 .as("late batches of an earlier transaction")
                 .containsOnly("FENCED_PRODUCER_EPOCH");
-        TransactionalProducer unused = end(producer, TransactionOutcome.TRANSACTION_OUTCOME_COMMIT);
+        TransactionalProducer _ = end(producer, TransactionOutcome.TRANSACTION_OUTCOME_COMMIT);
         assertOnlyCommittedInOrder(topic);
     }
 
@@ -209,8 +209,7 @@ class ValidatedTransactionsIT {
                             producer.addPartitions(RegistryRecord.TOPIC),
                             3,
                             AddPartitionsToTxnResponseData.class);
-            EndTxnResponseData unused =
-                    client.call(producer.end(true), 3, EndTxnResponseData.class);
+            EndTxnResponseData _ = client.call(producer.end(true), 3, EndTxnResponseData.class);
 
             assertThat(register("markers")).isEqualTo(id + 1);
             assertThat(added.resultsByTopicV3AndBelow())

@@ -48,21 +48,18 @@ public final class TransactionHistory {
      * @throws IllegalArgumentException if it refers to something that no earlier event introduced
      */
     public void take(Event event, int line) {
-        if (event instanceof Read read) {
-            read(read);
-        } else if (event instanceof QueueEvent.Delivered e) {
-            writeOf(e.partition(), e.value()).ifPresent(write -> write.seen(e.offset()));
-        } else if (event instanceof Scanned e) {
-            Set<Long> values = readings.remove(new Reading(e.reader(), e.partition()));
-            scans.add(new Scan(e, values == null ? Set.of() : values, finished, line));
-        } else if (event instanceof Declared e) {
-            partitions.put(e.partition(), e.cleanup());
-        } else if (event instanceof FinalOffset e) {
-            finalOffsets.put(e.partition(), e.offset());
-        } else if (event instanceof Event.Marked e) {
-            finished |= e.mark() == Event.Mark.FINAL;
-        } else {
-            takeOfProducer(event, line);
+        switch (event) {
+            case Read read -> read(read);
+            case QueueEvent.Delivered e ->
+                    writeOf(e.partition(), e.value()).ifPresent(write -> write.seen(e.offset()));
+            case Scanned e -> {
+                Set<Long> values = readings.remove(new Reading(e.reader(), e.partition()));
+                scans.add(new Scan(e, values == null ? Set.of() : values, finished, line));
+            }
+            case Declared e -> partitions.put(e.partition(), e.cleanup());
+            case FinalOffset e -> finalOffsets.put(e.partition(), e.offset());
+            case Event.Marked e -> finished |= e.mark() == Event.Mark.FINAL;
+            default -> takeOfProducer(event, line);
         }
     }
 
