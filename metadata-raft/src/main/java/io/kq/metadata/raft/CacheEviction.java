@@ -6,10 +6,10 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.util.AwaitToRun;
 
 /**
- * Ends the thread that evicts a log's cached segments, before the log is closed. Ratis 3.3.0 joins
- * that thread while it holds the write lock that the thread needs, so a close deadlocks if a
- * segment has just rolled. That is likely at shutdown, because a leader that stops causes a new
- * term, and the first entry of a term rolls a segment.
+ * Ends the thread that evicts a log's cached segments, before the log is closed. Ratis joins that
+ * thread while it holds the write lock that the thread needs, so a close deadlocks if a segment has
+ * just rolled. That is likely at shutdown, because a leader that stops causes a new term, and the
+ * first entry of a term rolls a segment.
  */
 final class CacheEviction {
 

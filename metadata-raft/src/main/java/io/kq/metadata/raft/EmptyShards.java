@@ -16,7 +16,8 @@ import org.apache.ratis.util.FileUtils;
  * <p>Ratis stores a group's voters with its first entry, and starts every directory that it finds
  * with the voters stored there. An initial voter that restarted before that entry would neither
  * vote nor stand for election, and a majority of such voters would never have a leader. The
- * directory is renamed instead of deleted because it may hold a vote.
+ * directory is renamed instead of deleted because it may hold a vote. Ratis' own copy of the
+ * initial voters is no help: earlier releases wrote none, and {@link RaftRecovery} deletes it.
  */
 final class EmptyShards {
 

@@ -69,6 +69,11 @@ record GroupDirectory(Path root) {
         return log().resolve("raft-meta.conf");
     }
 
+    /** Ratis' copy of the initial voters, which it keeps until a voter set has been applied. */
+    Path initialVoters() {
+        return log().resolve("raft-meta.bootstrap");
+    }
+
     Path snapshots() {
         return root.resolve("sm");
     }

@@ -35,6 +35,8 @@ final class RaftRecovery {
         List<GroupDirectory> groups = GroupDirectory.all(config.directory());
         RaftLogBudget budget = config.budget(groups.size());
         for (GroupDirectory group : groups) {
+            // kq supplies the voters at each start, and Ratis would refuse ones that have changed.
+            Files.deleteIfExists(group.initialVoters());
             SegmentSplit.settle(group);
             recoverSnapshotInstall(group);
             LogTailRepair.repair(group);

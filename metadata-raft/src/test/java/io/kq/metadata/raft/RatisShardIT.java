@@ -245,6 +245,26 @@ class RatisShardIT {
         assertThat(faults).isEmpty();
     }
 
+    @Test
+    void founderWithoutAnEntryRestartsWithOtherVoters() throws Exception {
+        List<Voter> founders = voters(3);
+        start(0, configOf(founders.getFirst(), founders)).close();
+
+        List<Voter> remaining = founders.subList(0, 2);
+        try (RatisQuorum first = start(0, configOf(remaining.get(0), remaining));
+                RatisQuorum second = start(1, configOf(remaining.get(1), remaining))) {
+            List<RatisGroup> groups =
+                    List.of(
+                            first.openShard(0, remaining).group(),
+                            second.openShard(0, remaining).group());
+
+            eventually(
+                    "a leader",
+                    () -> groups.stream().anyMatch(group -> group.readyTerm().isPresent()));
+        }
+        assertThat(faults).isEmpty();
+    }
+
     private RaftConfig configOf(Voter self, List<Voter> voters) {
         return RaftConfig.of(
                 voters, directory.resolve("node-" + self.nodeId()), self.host(), self.port());
