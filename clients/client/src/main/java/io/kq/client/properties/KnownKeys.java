@@ -33,7 +33,7 @@ public final class KnownKeys {
                     """
                     client.dns.lookup config.providers connections.max.idle.ms
                     default.api.timeout.ms enable.metrics.push metadata.max.age.ms
-                    metadata.cluster.check.enable
+                    bootstrap.resolve.timeout.ms metadata.cluster.check.enable
                     metadata.recovery.rebootstrap.trigger.ms metadata.recovery.strategy
                     metric.reporters metrics.num.samples metrics.recording.level
                     metrics.sample.window.ms auto.include.jmx.reporter receive.buffer.bytes
@@ -83,6 +83,7 @@ public final class KnownKeys {
                     interceptor.classes max.in.flight.requests.per.connection max.request.size
                     metadata.max.idle.ms partitioner.adaptive.partitioning.enable
                     partitioner.availability.timeout.ms partitioner.class partitioner.ignore.keys
+                    partitioner.rack.aware client.rack buffer.memory.allocation.strategy
                     key.serializer.encoding value.serializer.encoding serializer.encoding
                     auto.register.schemas use.latest.version normalize.schemas
                     latest.compatibility.strict key.subject.name.strategy
