@@ -10,4 +10,25 @@
     <dependency><groupId>io.kq</groupId><artifactId>kq-client</artifactId></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-schema-formats</artifactId></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-enforcer-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- This module depends on all that an application's JVM loads. -->
+            <id>ground-rules</id>
+            <configuration>
+              <rules combine.children="append">
+                <enforceBytecodeVersion>
+                  <maxJdkVersion>${client.release}</maxJdkVersion>
+                  <ignoredScopes><ignoredScope>test</ignoredScope></ignoredScopes>
+                </enforceBytecodeVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -13,7 +13,7 @@ from_maven() { # from_maven GROUP ARTIFACT VERSION CLASS: leaves the jars and th
   [[ -f $class ]] || mvn -B -q -f "$here/pom.xml" dependency:copy-dependencies \
     -Dclient.group="$1" -Dclient.artifact="$2" -Dclient.version="$3" -DoutputDirectory="$directory" || return
   [[ $class -nt $here/$4.java && $class -nt $here/Lines.java ]] ||
-    javac -proc:none -cp "$directory/*" -d "$directory" "$here/$4.java" "$here/Lines.java"
+    javac --release 17 -proc:none -cp "$directory/*" -d "$directory" "$here/$4.java" "$here/Lines.java"
 }
 from_conda_forge() { # from_conda_forge DIRECTORY PROGRAM PACKAGE...
   [[ -x $1/bin/$2 ]] || micromamba create -q -y -p "$1" --override-channels -c conda-forge "${@:3}"

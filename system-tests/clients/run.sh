@@ -204,9 +204,9 @@ exercise_platformatic() { # exercise_platformatic NAME CODECS LOGINS
 every_codec="none gzip snappy zstd lz4"
 without_token="certificate PLAIN SCRAM-SHA-256 SCRAM-SHA-512"
 every_login="$without_token OAUTHBEARER"
-exercise_java() { # exercise_java NAME CODECS LOGINS GROUP ARTIFACT VERSION CLASS
+exercise_java() { # exercise_java NAME CODECS LOGINS GROUP ARTIFACT VERSION CLASS: the caller may set `java`
   installed from_maven "${@:4}" &&
-    exercise "${@:1:3}" java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$tools/$5-$6:$tools/$5-$6/*" "$7"
+    exercise "${@:1:3}" "${java:-java}" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$tools/$5-$6:$tools/$5-$6/*" "$7"
 }
 exercise_kafka_clients() { # exercise_kafka_clients NAME CODECS LOGINS VERSION
   exercise_java "${@:1:3}" org.apache.kafka kafka-clients "$4" JavaClient
@@ -236,7 +236,12 @@ claim_platformatic() { exercise_platformatic platformatic "$every_codec" "$every
 claim_platformatic_848() { GROUP_PROTOCOL=consumer exercise_platformatic platformatic-848 lz4 SCRAM-SHA-512; }
 claim_recovery() { has_confluent && installed from_npm && exercise_recovery; }
 claim_sarama() { installed build_sarama && exercise sarama "none gzip snappy lz4" "certificate PLAIN" "$tools/sarama"; }
-claim_java_2() { exercise_kafka_clients java-2 "$every_codec" "$without_token" 2.7.2; }
+claim_java_2() {
+  # Its SASL logins call Subject.getSubject, which throws from Java 23 on.
+  local java=$tools/openjdk-17/bin/java
+  installed from_conda_forge "$tools/openjdk-17" java openjdk=17 &&
+    exercise_kafka_clients java-2 "$every_codec" "$without_token" 2.7.2
+}
 claim_java_3() { exercise_kafka_clients java-3 "$every_codec" "$without_token" 3.9.1; }
 claim_java_4() { exercise_kafka_clients java-4 "$every_codec" "$without_token" 4.4.0; }
 claim_java_4_848() { GROUP_PROTOCOL=consumer exercise_kafka_clients java-4-848 zstd certificate 4.4.0; }
