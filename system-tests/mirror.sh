@@ -2,7 +2,7 @@
 # Mirrors real Apache Kafka brokers, which it fetches from Maven Central. Everything runs on loopback.
 # Without a VERSION, it then mirrors kq: with restarts, with a lost broker, over a faulty link, and with a backlog above the heap.
 #
-#   system-tests/mirror.sh [--fetch] [VERSION...]      (default: 2.7.2 3.9.1 4.3.1; --fetch only downloads)
+#   system-tests/mirror.sh [--fetch] [VERSION...]      (default: 2.7.2 3.9.1 4.4.0; --fetch only downloads)
 #
 # Env: NO_BUILD=1 uses the last build.
 set -euo pipefail
@@ -11,13 +11,13 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 only_fetch=
 if [[ ${1-} == --fetch ]]; then only_fetch=1 && shift; fi
 named=$#
-((named > 0)) || set -- 2.7.2 3.9.1 4.3.1
+((named > 0)) || set -- 2.7.2 3.9.1 4.4.0
 jars=$PWD/broker-node/features/mirror/target/kafka
 mkdir -p "$jars"
 
 for version; do
   if [[ ! $version =~ ^[0-9]+\.[0-9]+\.[0-9]+$ ]]; then
-    printf 'error: %s is not a version of Kafka\n  next: system-tests/mirror.sh 4.3.1\n' "$version" >&2
+    printf 'error: %s is not a version of Kafka\n  next: system-tests/mirror.sh 4.4.0\n' "$version" >&2
     exit 2
   fi
   [[ -s $jars/$version.classpath ]] && continue
@@ -31,7 +31,7 @@ for version; do
   </dependencies>
 </project>
 POM
-  mvn -B -q -f "$jars/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath \
+  mvn -B -q -f "$jars/pom.xml" org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath \
     -Dmdep.outputFile="$jars/$version.classpath"
 done
 [[ $only_fetch ]] && exit

@@ -14,7 +14,7 @@ tools=$root/system-tests/target/clients
 # shellcheck source=install.sh
 . "$here/install.sh"
 
-kafka_version=4.3.1
+kafka_version=4.4.0
 libs=${KAFKA_LIBS:-$tools/kafka-tools-$kafka_version}
 work=$(mktemp -d "${TMPDIR:-/tmp}/kq-offsets-topic.XXXXXX") || exit 1
 # shellcheck source=clusters.sh

@@ -7,9 +7,9 @@
   <name>kq kafka-conformance</name>
   <description>Runs Kafka's own client integration tests against kq. Built only with the profile kafka-conformance.</description>
   <properties>
-    <!-- The version that Kafka's tests are compiled against. -->
     <!-- The release whose integration tests the list of known differences describes. -->
     <kafka.version>4.3.1</kafka.version>
+    <!-- The version that Kafka's tests are compiled against. -->
     <junit.version>5.13.1</junit.version>
     <!-- The tests mostly wait. -->
     <forkCount>2</forkCount>

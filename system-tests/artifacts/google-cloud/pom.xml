@@ -6,7 +6,7 @@
   <version>0</version>
   <description>An application with Google Cloud's BOM: older protobuf, and its own gRPC and Guava. Run by ../check.sh.</description>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <repositories>

@@ -6,7 +6,7 @@
   <version>0</version>
   <description>An application with the Quarkus BOM: Netty 4.1, and its own gRPC and Kafka client. Run by ../check.sh.</description>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <repositories>

@@ -6,7 +6,7 @@
   <version>0</version>
   <description>An application with Spring Boot 3.5: Netty 4.1, Kafka 3.9, Logback and JUnit 5. Run by ../check.sh.</description>
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
   <repositories>

@@ -68,7 +68,7 @@ final class SyncFileRange implements Writeback {
 
     private static void check(int error) throws IOException {
         if (error != 0) {
-            throw new IOException("sync_file_range failed with errno " + error);
+            throw new IOException("sync_file_range failed with errno [" + error + "]");
         }
     }
 }
