@@ -150,7 +150,7 @@ final class JsonLines implements RecordFormat {
         } else if (json.peek() == JsonToken.BEGIN_OBJECT) {
             json.beginObject();
             while (json.hasNext()) {
-                headers.add(new RecordHeader(wellFormed(json.nextName()), bytes(json)));
+                headers.add(new RecordHeader(json.nextName(), bytes(json)));
             }
             json.endObject();
         } else {
@@ -172,7 +172,7 @@ final class JsonLines implements RecordFormat {
         while (json.hasNext()) {
             String field = json.nextName();
             switch (nameOnce(field, seen)) {
-                case "key" -> name = wellFormed(json.nextString());
+                case "key" -> name = json.nextString();
                 case "value" -> value = bytes(json);
                 case "valuebase64" -> value = Base64.getDecoder().decode(json.nextString());
                 default ->
@@ -186,25 +186,17 @@ final class JsonLines implements RecordFormat {
         return new RecordHeader(name, value);
     }
 
-    /** An escape can stand for half of a surrogate pair, which would be encoded as {@code ?}. */
-    private static String wellFormed(String text) throws IOException {
-        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            throw new IOException("a string has half of a surrogate pair, which UTF-8 cannot hold");
-        }
-        return text;
-    }
-
     private static byte @Nullable [] bytes(JsonReader json) throws IOException {
         if (json.peek() == JsonToken.NULL) {
             json.nextNull();
             return null;
         }
         if (json.peek() == JsonToken.STRING) {
-            return wellFormed(json.nextString()).getBytes(UTF_8);
+            return json.nextString().getBytes(UTF_8);
         }
         StringWriter text = new StringWriter();
         copy(json, new JsonWriter(text), 0);
-        return wellFormed(text.toString()).getBytes(UTF_8);
+        return text.toString().getBytes(UTF_8);
     }
 
     private static void copy(JsonReader json, JsonWriter out, int depth) throws IOException {

@@ -233,7 +233,9 @@ class ProduceInputTest {
                 "{\"value\":1,\"timestamp\":\"2017-08-02\",\"timestampMs\":1501545600000}|different"
                         + " times",
                 "{\"value\":1,\"valueBase64\":\"YQ==\"}|\"value\" is given twice",
-                "{\"value\":\"\\ud83d\"}|half of a surrogate pair",
+                "{\"value\":\"\\ud83d\"}|Unpaired surrogate",
+                "{\"value\":{\"a\":[\"\\ud83d\"]}}|Unpaired surrogate",
+                "{\"value\":1,\"headers\":{\"\\ud83d\":1}}|Unpaired surrogate",
                 "[{\"value\":1}]|each line must be one whole object",
                 "{value:1}|record: malformed JSON at column"
             })
