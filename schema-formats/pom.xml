@@ -23,13 +23,21 @@
       </exclusions></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>com.google.api.grpc</groupId><artifactId>proto-google-common-protos</artifactId></dependency>
-    <!-- For the meta-schemas in its jar. Only tests run the validator, which needs the two libraries below. -->
+    <!-- For the meta-schemas in its jar. Only tests run the validator, with the libraries of the profile below. -->
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version><scope>test</scope></dependency>
-    <dependency><groupId>com.ethlo.time</groupId><artifactId>itu</artifactId><version>1.17.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.kq</groupId><artifactId>kq-runtime</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <dependencies>
+        <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson3.version}</version><scope>test</scope></dependency>
+        <dependency><groupId>com.ethlo.time</groupId><artifactId>itu</artifactId><version>1.17.0</version><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

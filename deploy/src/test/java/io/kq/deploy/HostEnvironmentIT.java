@@ -27,7 +27,7 @@ class HostEnvironmentIT {
 
     @BeforeEach
     void makeJava() throws IOException {
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
         Path binary = Files.createDirectories(java.resolve("bin")).resolve("java");
         Files.writeString(binary, "#!/bin/sh\nprintf '%s\\n' \"$@\"\nenv\n");
         Files.setPosixFilePermissions(binary, PosixFilePermissions.fromString("rwxr-xr-x"));
