@@ -131,7 +131,7 @@ export async function quotas(user) {
     await user.open("Delete…", "12.5%");
     await user.confirm("Delete");
     await user.sees("There are no quotas.");
-    return same(row.slice(0, 6), ["Default", HOSTILE, "–", "–", "12.5%", "3/s"]);
+    return same(row.slice(0, 7), ["Default", HOSTILE, "–", "–", "–", "12.5%", "3/s"]);
   });
 }
 
