@@ -18,6 +18,8 @@ phase_java() {
   private_apt "$arm/apt" trixie arm64 install -y --download-only --no-install-recommends openjdk-25-jre-headless
   rm -rf "$arm/files"
   for package in "$arm"/apt/cache/archives/*.deb; do dpkg-deb -x "$package" "$arm/files"; done
+  # No package creates the link that leads to the dynamic loader.
+  ln -s usr/lib "$arm/files/lib"
   # Absolute links would lead to the host's files.
   find "$arm/files" -type l -lname '/*' | while read -r link; do ln -sfnr "$arm/files$(readlink "$link")" "$link"; done
 
