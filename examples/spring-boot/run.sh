@@ -19,7 +19,8 @@ refuse() {
 
 install_artifact() { # install_artifact NAME EXTENSION FILE
   mkdir -p "$repository/io/kq/$1/$version"
-  ln -sf "$3" "$repository/io/kq/$1/$version/$1-$version.$2"
+  # Maven ignores a symbolic link in its repository. `install` also replaces one, where `cp` would follow it.
+  install -m 644 "$3" "$repository/io/kq/$1/$version/$1-$version.$2"
 }
 
 problem_under() { # problem_under PROFILE LOG: prints nothing if all is well
