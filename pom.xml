@@ -80,6 +80,9 @@
     <lint.options>all,-processing,-requires-automatic,-classfile${lint.exemptions}</lint.options>
     <lint.exemptions/>
     <fast>false</fast>
+    <!-- Failsafe ignores -DskipTests, with which a package or install is expected to run no test. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- The same as deploy/src/main/dist/lib/jvm/java-24, for the JVMs of the tests. -->
     <test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.access>
     <test.jvm.options/>

@@ -44,7 +44,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <skipTests>false</skipTests>
+          <skipITs>false</skipITs>
           <dependenciesToScan><dependency>org.apache.kafka:kafka-clients-integration-tests</dependency></dependenciesToScan>
           <includes combine.self="override"><include>**/*Test</include><include>**/*IT</include></includes>
           <!-- A concurrent collector would take the processors from the nodes. -->
