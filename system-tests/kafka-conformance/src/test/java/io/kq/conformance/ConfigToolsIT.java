@@ -1,19 +1,23 @@
 package io.kq.conformance;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.kq.broker.kafka.tools.KafkaTool;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Consumer;
 import kafka.admin.ConfigCommand;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.test.ClusterInstance;
 import org.apache.kafka.common.test.api.ClusterTest;
+import org.apache.kafka.common.utils.Exit;
 import org.apache.kafka.tools.AclCommand;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,19 +42,34 @@ class ConfigToolsIT {
         }
     }
 
-    private List<String> run(KafkaTool.Main tool, String arguments) throws Exception {
-        return KafkaTool.run(
-                tool,
+    /** Not with the test kit's {@code KafkaTool}, which needs the {@code Exit} of Kafka 4.4. */
+    private List<String> run(Consumer<String[]> tool, String arguments) {
+        String line =
                 "--bootstrap-server %s --command-config %s %s"
-                        .formatted(cluster.bootstrapServers(), clientConfig, arguments),
-                "");
+                        .formatted(cluster.bootstrapServers(), clientConfig, arguments);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = System.out;
+        Exit.setExitProcedure(
+                (code, message) -> assertThat(code).as("exit code of %s", arguments).isZero());
+        System.setOut(new PrintStream(output, true, UTF_8));
+        try {
+            tool.accept(line.split(" ", -1));
+        } finally {
+            System.setOut(out);
+            Exit.resetExitProcedure();
+        }
+        return output.toString(UTF_8)
+                .lines()
+                .map(String::strip)
+                .filter(printed -> !printed.isEmpty())
+                .toList();
     }
 
-    private String configs(String arguments) throws Exception {
+    private String configs(String arguments) {
         return String.join("\n", run(ConfigCommand::main, arguments));
     }
 
-    private void assertSetAndDeleted(String entity, String key, String value) throws Exception {
+    private void assertSetAndDeleted(String entity, String key, String value) {
         configs("--alter " + entity + " --add-config " + key + "=" + value);
         assertThat(configs("--describe " + entity)).contains(key + "=" + value);
         configs("--alter " + entity + " --delete-config " + key);
@@ -71,7 +90,7 @@ class ConfigToolsIT {
     }
 
     @ClusterTest(brokerSecurityProtocol = SecurityProtocol.SASL_PLAINTEXT)
-    void quotasAndUsersAreAltered() throws Exception {
+    void quotasAndUsersAreAltered() {
         assertSetAndDeleted("--user alice", "producer_byte_rate", "1024");
         assertSetAndDeleted("--client-defaults", "consumer_byte_rate", "2048");
 
@@ -84,7 +103,7 @@ class ConfigToolsIT {
     }
 
     @ClusterTest(brokerSecurityProtocol = SecurityProtocol.SASL_PLAINTEXT)
-    void aclsAreAddedAndRemoved() throws Exception {
+    void aclsAreAddedAndRemoved() {
         String roles =
                 " --allow-principal User:alice --producer --consumer --topic orders --group g";
 
