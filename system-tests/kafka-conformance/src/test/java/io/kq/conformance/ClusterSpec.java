@@ -122,13 +122,12 @@ record ClusterSpec(
         // SaslUsers logs in with a token.
         requested.computeIfPresent("sasl.enabled.mechanisms", (key, all) -> all + ",OAUTHBEARER");
         List<String> settings = new ArrayList<>();
-        requested.forEach(
-                (kafkaName, value) -> {
-                    String name = RENAMED.getOrDefault(kafkaName, kafkaName);
-                    if (KeyCatalog.ALL.stream().anyMatch(key -> key.name().equals(name))) {
-                        settings.add(name + "=" + value);
-                    }
-                });
+        requested.forEach((kafkaName, value) -> {
+            String name = RENAMED.getOrDefault(kafkaName, kafkaName);
+            if (KeyCatalog.ALL.stream().anyMatch(key -> key.name().equals(name))) {
+                settings.add(name + "=" + value);
+            }
+        });
         return settings;
     }
 }

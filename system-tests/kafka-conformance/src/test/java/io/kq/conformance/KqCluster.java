@@ -122,6 +122,18 @@ final class KqCluster implements ClusterInstance {
         }
     }
 
+    /**
+     * A new cluster elects its first coordinator about a second after its brokers are ready. Tests
+     * expect one within a poll, or as soon as they have created {@code __consumer_offsets}.
+     */
+    void waitForCoordinator() {
+        try (Admin admin = admin()) {
+            eventually(
+                    "a coordinator answers",
+                    () -> admin.listConsumerGroupOffsets("absent").all().get() != null);
+        }
+    }
+
     @Override
     public void waitTopicCreation(String topic, int partitions) {
         try (Admin admin = admin()) {

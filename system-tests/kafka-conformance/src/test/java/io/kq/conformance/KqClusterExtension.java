@@ -113,6 +113,7 @@ public final class KqClusterExtension implements TestTemplateInvocationContextPr
             }
             KqCluster cluster = new KqCluster(config, nodes.orElseThrow(), deadEnd);
             cluster.waitForReadyBrokers();
+            cluster.waitForCoordinator();
             return cluster;
         }
 

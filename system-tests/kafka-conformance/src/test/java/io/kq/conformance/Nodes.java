@@ -201,11 +201,10 @@ final class Nodes implements AutoCloseable {
         if (!spec.controlledShutdown()) {
             node.closePorts();
         }
-        return inNewThread(
-                () -> {
-                    node.close();
-                    return node.faults();
-                });
+        return inNewThread(() -> {
+            node.close();
+            return node.faults();
+        });
     }
 
     private void awaitStop(int id) {
