@@ -35,11 +35,11 @@ record MirrorProcedures(Company company) {
         Site standby = company.standby();
         if (standby.model.mirror == Mirror.COPYING) {
             catchUp();
-            runAccepting(command("create") + SELECTION + " --replace");
+            define(command("create") + SELECTION + " --replace");
         } else {
             deleteFinishedMirrors();
             deleteOnStandby(name -> true);
-            runAccepting(command("create") + SELECTION);
+            define(command("create") + SELECTION);
             standby.model.mirror = Mirror.COPYING;
         }
         catchUp();
@@ -77,6 +77,10 @@ record MirrorProcedures(Company company) {
                 site.model.mirror = Mirror.NONE;
             }
         }
+    }
+
+    private void define(String line) {
+        company.standby().model.accepted = runAccepting(line);
     }
 
     /** Runs a command, and again with the differences in access that it has named. */
@@ -122,7 +126,7 @@ record MirrorProcedures(Company company) {
     private void followRestoredSource() {
         company.standby().kq(command("failover"));
         company.standby().kq(command("delete") + " --force");
-        runAccepting(command("reverse") + SELECTION);
+        define(command("reverse") + SELECTION);
     }
 
     private void repairCopies() {
@@ -175,7 +179,8 @@ record MirrorProcedures(Company company) {
         boolean fence = company.oneIn(2);
         Model moved = source.model.snapshot();
         moved.access.putAll(company.observer(source).access(moved.writable()));
-        Set<String> accepted = runAccepting(command("promote") + (fence ? " --fence" : ""));
+        Set<String> accepted = new TreeSet<>(company.standby().model.accepted);
+        accepted.addAll(runAccepting(command("promote") + (fence ? " --fence" : "")));
         if (fence) {
             source.model.access.keySet().removeIf(key -> Kind.of(key.topic()) != Kind.LOCAL);
         }
@@ -231,7 +236,7 @@ record MirrorProcedures(Company company) {
         deleteFinishedMirrors();
         Model home = company.home().model;
         Model standby = company.standby().model;
-        runAccepting(command("reverse") + SELECTION);
+        define(command("reverse") + SELECTION);
         standby.mirror = Mirror.COPYING;
         standby.elsewhere.addAll(standby.allValues());
         for (String name : List.copyOf(standby.topics.keySet())) {

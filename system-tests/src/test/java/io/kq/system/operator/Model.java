@@ -46,6 +46,9 @@ final class Model {
 
     Mirror mirror = Mirror.NONE;
 
+    /** The differences that the mirror keeps from its last {@code create} or {@code reverse}. */
+    Set<String> accepted = Set.of();
+
     /** For the model of a snapshot: whether the bucket has had a purge since. */
     boolean purgedSince;
 
@@ -59,6 +62,7 @@ final class Model {
         snapshot.access.putAll(access);
         snapshot.acls.addAll(acls);
         snapshot.mirror = mirror;
+        snapshot.accepted = accepted;
         return snapshot;
     }
 
