@@ -24,7 +24,7 @@ for option; do [[ $option != --seed=* ]] || seed=${option#*=}; done
 [[ $seed =~ ^(0|[1-9][0-9]{0,17})$ ]] || refuse "the seed '$seed' is not a number of up to 18 digits" "see the top of $0"
 
 build
-jvm=(-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m)
+jvm=(-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m --enable-native-access=ALL-UNNAMED)
 path=target/classes:target/test-classes:$(< target/test.classpath)
 if [[ -n ${KAFKA_VERSION:-} ]]; then
   fetch "$KAFKA_VERSION"

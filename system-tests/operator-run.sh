@@ -28,5 +28,5 @@ build
 # Nodes start many times in a run, and a class archive makes each start cheaper.
 [[ -n ${NO_BUILD:-} || $home/lib/server.jsa -nt $home.built ]] || "$home/lib/make-archives"
 exec "${KQ_JAVA_HOME:+$KQ_JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m \
-  "-Djava.io.tmpdir=${TMPDIR:-/tmp}" -cp "target/classes:target/test-classes:$(< target/test.classpath)" \
+  --enable-native-access=ALL-UNNAMED "-Djava.io.tmpdir=${TMPDIR:-/tmp}" -cp "target/classes:target/test-classes:$(< target/test.classpath)" \
   io.kq.system.operator.OperatorRunMain "${arguments[@]}"
