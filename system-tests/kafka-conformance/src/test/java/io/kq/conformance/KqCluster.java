@@ -127,6 +127,10 @@ final class KqCluster implements ClusterInstance {
      * expect one within a poll, or as soon as they have created {@code __consumer_offsets}.
      */
     void waitForCoordinator() {
+        if (nodes.spec().controller() == ClusterSpec.Controller.HIDDEN) {
+            // Clients cannot reach that coordinator, and its tests use none.
+            return;
+        }
         try (Admin admin = admin()) {
             eventually(
                     "a coordinator answers",
