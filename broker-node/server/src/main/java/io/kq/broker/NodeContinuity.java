@@ -1,8 +1,10 @@
 package io.kq.broker;
 
 import io.kq.broker.birth.DirectoryHold;
+import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.continuity.ContinuityGuard;
+import io.kq.broker.continuity.DataDirectoryWitness;
 import io.kq.broker.continuity.MarksFile;
 import io.kq.broker.continuity.RaftProgress;
 import io.kq.broker.feature.NodeEnvironment;
@@ -13,16 +15,21 @@ import io.kq.broker.rpc.node.ContinuityService;
 import io.kq.broker.rpc.node.GrpcMarkExchange;
 import io.kq.runtime.EventLoop;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The step between knowing who this node is and starting Raft: is its volume an older copy? */
 record NodeContinuity(ContinuityGuard guard, int nodeId) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeContinuity.class);
 
     /**
      * Blocks until this node may start Raft: for ever, if the other voters never come.
      *
      * @throws io.kq.broker.config.StartRefusedException its history differs from the running
-     *     voters'
+     *     voters', or is older than its data directory has seen it
      */
     static NodeContinuity await(
             NodeConfig config,
@@ -32,6 +39,10 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
         // The log store has not locked the directories yet, and the wait may be long.
         DirectoryHold hold = DirectoryHold.take(config.dataDirectories());
         try (hold) {
+            MarksFile marks =
+                    new MarksFile(config.metadataDirectory(), bootstrap.identity().clusterId());
+            Optional<DataDirectoryWitness> witness =
+                    checkedWitness(config, bootstrap.identity(), marks);
             GrpcMarkExchange network =
                     new GrpcMarkExchange(bootstrap.sockets(), config.quorum().electionTimeout());
             ContinuityGuard guard =
@@ -41,8 +52,8 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
                                     config.settings().get(NodeKeys.METADATA_ALLOW_ROLLBACK),
                                     environment.random().nextLong()),
                             bootstrap::identity,
-                            new MarksFile(
-                                    config.metadataDirectory(), bootstrap.identity().clusterId()),
+                            marks,
+                            witness,
                             network,
                             EventLoop.start("kq-continuity", environment.faults()),
                             environment.clock());
@@ -54,6 +65,30 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
+    }
+
+    /** Empty if the Raft logs are in the data directory, with which they would be restored. */
+    private static Optional<DataDirectoryWitness> checkedWitness(
+            NodeConfig config, DirectoryIdentity identity, MarksFile marks) {
+        if (config.metadataDirectory().equals(config.dataDirectory())) {
+            return Optional.empty();
+        }
+        DataDirectoryWitness witness =
+                new DataDirectoryWitness(
+                        MarksFile.copyIn(config.dataDirectory(), identity.clusterId()));
+        if (ContinuityGuard.isOnlyVoter(identity)
+                && witness.hasSeenMoreThan(marks.read(identity.raftName()))) {
+            String evidence =
+                    "the data directory has seen a later state of " + config.metadataDirectory();
+            if (!config.settings().get(NodeKeys.METADATA_ALLOW_ROLLBACK)) {
+                throw NodeRollback.refusal(evidence);
+            }
+            LOG.warn(
+                    "METADATA_ROLLED_BACK: starting because metadata.allow.rollback=true, although"
+                            + " {}. Remove the setting after this start",
+                    evidence);
+        }
+        return Optional.of(witness);
     }
 
     /** Has the marks follow this node's Raft groups, whenever it is a voter. */

@@ -61,6 +61,7 @@ import java.util.concurrent.CompletableFuture;
 record NodeMetadata(
         MetadataRelay relay,
         QuorumMember member,
+        NodeContinuity continuity,
         Neighbours neighbours,
         EventLoop loop,
         Optional<HostPort> raftAddress,
@@ -125,6 +126,7 @@ record NodeMetadata(
         return new NodeMetadata(
                 relay,
                 member,
+                continuity,
                 neighbours,
                 loop,
                 raftAddress,

@@ -103,6 +103,75 @@ class MetadataRollbackIT {
         assertThat(logs(0, "young")).singleElement().asString().endsWith(".kept");
     }
 
+    /** No topic changes after the snapshot, so the metadata log has lost nothing. */
+    @Test
+    void theOnlyVoterRefusesIfOnlyItsTransactionsAreOlder() throws Exception {
+        rollBackTransactions();
+
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        restore(0);
+        cluster.startNode(0);
+
+        commit("third");
+        assertThat(consumeValues("old", 7)).containsExactly("old", "first", "second", "third");
+    }
+
+    @Test
+    void anAllowedRollbackOfTheOnlyVoterIsNotRefusedAtTheNextStart() throws Exception {
+        rollBackTransactions();
+
+        cluster.startNode(0, List.of("metadata.allow.rollback=true"));
+        cluster.stopNode(0);
+
+        assertThat(refusals(0)).containsExactly("started");
+    }
+
+    /** As after an upgrade, the data directory has no copy of the marks at the refused start. */
+    @Test
+    void aRefusedStartLeavesNoEvidenceAgainstTheNewerMetadata() throws Exception {
+        start(1, 1);
+        cluster.stopNode(0);
+        Path snapshot = copy(metadata(0), directory.resolve("snapshot"));
+        cluster.startNode(0);
+        create("young", 0);
+        cluster.stopNode(0);
+        Files.delete(cluster.dataDirectory(0).resolve("seen-voter-marks"));
+
+        Path newer = replaceMetadata(0, snapshot);
+        assertThat(refusals(0)).containsExactly(REFUSED);
+        replaceMetadata(0, newer);
+        cluster.startNode(0);
+
+        assertThat(append("young")).isEqualTo(1);
+    }
+
+    private void rollBackTransactions() throws Exception {
+        start(1, 1);
+        create("old", 0);
+        commit("first");
+        Path snapshot = directory.resolve("snapshot");
+        // The running node replaces files, so a copy can miss one that it has just listed.
+        eventually(
+                "a whole copy",
+                () -> {
+                    Path attempt = Files.createTempDirectory(directory, "copy").resolve("metadata");
+                    return Files.exists(Files.move(copy(metadata(0), attempt), snapshot));
+                });
+        commit("second");
+        cluster.stopNode(0);
+        replaceMetadata(0, snapshot);
+    }
+
+    private void commit(String value) throws Exception {
+        try (var producer = cluster.producer(Map.of("transactional.id", "checkout"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("old", value.getBytes(UTF_8))).get();
+            producer.commitTransaction();
+        }
+    }
+
     @Test
     void threeVotersRefuseAndKeepEveryReplica() throws Exception {
         List<Integer> all = List.of(0, 1, 2);

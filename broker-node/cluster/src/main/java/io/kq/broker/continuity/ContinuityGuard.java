@@ -42,6 +42,7 @@ public final class ContinuityGuard implements AutoCloseable {
     private final Config config;
     private final Supplier<DirectoryIdentity> identity;
     private final MarksStore store;
+    private final Optional<DataDirectoryWitness> dataDirectory;
     private final MarkExchange network;
     private final EventLoop loop;
     private final Clock clock;
@@ -51,6 +52,7 @@ public final class ContinuityGuard implements AutoCloseable {
     private final Set<Peer> inFlight = new HashSet<>();
 
     private volatile Supplier<List<Progress>> groups = List::of;
+    private volatile boolean nodeStarted;
 
     /**
      * Its own history is always the one in {@link #written}: a mark is durable before it is told.
@@ -73,17 +75,24 @@ public final class ContinuityGuard implements AutoCloseable {
      */
     public record Config(List<Peer> peers, boolean allowRollback, long run) {}
 
-    /** Reads the store. Blocking. */
+    /**
+     * Reads the store. Blocking.
+     *
+     * @param store on the same volume as the Raft logs
+     * @param dataDirectory present if that is a separate {@code metadata.dir}
+     */
     public ContinuityGuard(
             Config config,
             Supplier<DirectoryIdentity> identity,
             MarksStore store,
+            Optional<DataDirectoryWitness> dataDirectory,
             MarkExchange network,
             EventLoop loop,
             Clock clock) {
         this.config = config;
         this.identity = identity;
         this.store = store;
+        this.dataDirectory = dataDirectory;
         this.network = network;
         this.loop = loop;
         this.clock = clock;
@@ -109,6 +118,14 @@ public final class ContinuityGuard implements AutoCloseable {
         groups = running;
     }
 
+    /**
+     * The data directories have accepted this volume. A copy of its marks from any earlier would
+     * make them refuse the newer volume, if the operator has to put that back.
+     */
+    public void onNodeStarted() {
+        nodeStarted = true;
+    }
+
     /** Another node has sent its status; completes with this node's. */
     public CompletableFuture<VoterStatus> exchange(VoterStatus peer) {
         CompletableFuture<VoterStatus> reply = new CompletableFuture<>();
@@ -124,12 +141,14 @@ public final class ContinuityGuard implements AutoCloseable {
     public void close() {
         loop.close();
         tryWrite(marks);
+        tellDataDirectory(identity.get());
     }
 
     private void tick() {
         DirectoryIdentity now = identity.get();
         if (!now.isVoter() || (now.voters().size() == 1 && !mayHaveGrown(now))) {
             admitted.complete(null);
+            tellDataDirectory(now);
         } else {
             if (isAdmitted()) {
                 advance(now);
@@ -155,6 +174,18 @@ public final class ContinuityGuard implements AutoCloseable {
         if (tryWrite(progress.equals(marked) ? marks : marks.advanced(config.run()))) {
             marked = progress;
         }
+    }
+
+    private void tellDataDirectory(DirectoryIdentity now) {
+        if (dataDirectory.isPresent() && nodeStarted && isOnlyVoter(now)) {
+            advance(now);
+            dataDirectory.get().save(written);
+        }
+    }
+
+    /** Whether no other voter can be this node's witness. */
+    public static boolean isOnlyVoter(DirectoryIdentity identity) {
+        return identity.isVoter() && identity.voters().size() == 1;
     }
 
     private void tellPeers() {

@@ -30,8 +30,17 @@ public final class MarksFile implements MarksStore {
 
     /** In the data directory that holds the Raft logs. */
     public MarksFile(Path directory, String clusterId) {
-        this.file = new ChecksummedFile(directory.resolve("voter-marks"), "kq voter marks 1");
+        this(directory, "voter-marks", clusterId);
+    }
+
+    private MarksFile(Path directory, String name, String clusterId) {
+        this.file = new ChecksummedFile(directory.resolve(name), "kq voter marks 1");
         this.clusterId = clusterId;
+    }
+
+    /** The file {@code seen-voter-marks} of a {@link DataDirectoryWitness}. */
+    public static MarksFile copyIn(Path dataDirectory, String clusterId) {
+        return new MarksFile(dataDirectory, "seen-voter-marks", clusterId);
     }
 
     /**
