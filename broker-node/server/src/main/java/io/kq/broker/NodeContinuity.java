@@ -67,15 +67,17 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
         }
     }
 
-    /** Empty if the Raft logs are in the data directory, with which they would be restored. */
+    /**
+     * Empty if the Raft logs are in the data directory, with which they would be restored. An
+     * existing copy still counts, because removing {@code metadata.dir} can move older logs there.
+     */
     private static Optional<DataDirectoryWitness> checkedWitness(
             NodeConfig config, DirectoryIdentity identity, MarksFile marks) {
-        if (config.metadataDirectory().equals(config.dataDirectory())) {
+        MarksFile copy = MarksFile.copyIn(config.dataDirectory(), identity.clusterId());
+        if (config.metadataDirectory().equals(config.dataDirectory()) && !copy.exists()) {
             return Optional.empty();
         }
-        DataDirectoryWitness witness =
-                new DataDirectoryWitness(
-                        MarksFile.copyIn(config.dataDirectory(), identity.clusterId()));
+        DataDirectoryWitness witness = new DataDirectoryWitness(copy);
         if (ContinuityGuard.isOnlyVoter(identity)
                 && witness.hasSeenMoreThan(marks.read(identity.raftName()))) {
             String evidence =

@@ -127,6 +127,14 @@ class MetadataRollbackIT {
         assertThat(refusals(0)).containsExactly("started");
     }
 
+    @Test
+    void movingOlderMetadataIntoTheDataDirectoryDoesNotHideIt() throws Exception {
+        rollBackTransactions();
+
+        assertThatThrownBy(() -> cluster.startNode(0, List.of("metadata.dir=")))
+                .hasStackTraceContaining("the data directory has seen a later state");
+    }
+
     /** As after an upgrade, the data directory has no copy of the marks at the refused start. */
     @Test
     void aRefusedStartLeavesNoEvidenceAgainstTheNewerMetadata() throws Exception {

@@ -79,7 +79,7 @@ public final class ContinuityGuard implements AutoCloseable {
      * Reads the store. Blocking.
      *
      * @param store on the same volume as the Raft logs
-     * @param dataDirectory present if that is a separate {@code metadata.dir}
+     * @param dataDirectory present if that is, or has been, a separate {@code metadata.dir}
      */
     public ContinuityGuard(
             Config config,

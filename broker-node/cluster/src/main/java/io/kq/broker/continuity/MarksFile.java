@@ -5,6 +5,7 @@ import io.kq.broker.continuity.core.History.Mark;
 import io.kq.broker.continuity.core.Marks;
 import io.kq.runtime.io.ChecksummedFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,10 @@ public final class MarksFile implements MarksStore {
     /** The file {@code seen-voter-marks} of a {@link DataDirectoryWitness}. */
     public static MarksFile copyIn(Path dataDirectory, String clusterId) {
         return new MarksFile(dataDirectory, "seen-voter-marks", clusterId);
+    }
+
+    public boolean exists() {
+        return Files.exists(file.path());
     }
 
     /**
