@@ -4,9 +4,9 @@ import io.kq.broker.birth.DirectoryHold;
 import io.kq.broker.birth.DirectoryIdentity;
 import io.kq.broker.config.NodeKeys;
 import io.kq.broker.continuity.ContinuityGuard;
-import io.kq.broker.continuity.DataDirectoryWitness;
 import io.kq.broker.continuity.MarksFile;
 import io.kq.broker.continuity.RaftProgress;
+import io.kq.broker.continuity.VolumeWitness;
 import io.kq.broker.feature.NodeEnvironment;
 import io.kq.broker.feature.StopSequence;
 import io.kq.broker.feature.StopSequence.Stage;
@@ -41,8 +41,7 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
         try (hold) {
             MarksFile marks =
                     new MarksFile(config.metadataDirectory(), bootstrap.identity().clusterId());
-            Optional<DataDirectoryWitness> witness =
-                    checkedWitness(config, bootstrap.identity(), marks);
+            Optional<VolumeWitness> witness = checkedWitness(config, bootstrap.identity(), marks);
             GrpcMarkExchange network =
                     new GrpcMarkExchange(bootstrap.sockets(), config.quorum().electionTimeout());
             ContinuityGuard guard =
@@ -71,13 +70,13 @@ record NodeContinuity(ContinuityGuard guard, int nodeId) {
      * Empty if the Raft logs are in the data directory, with which they would be restored. An
      * existing copy still counts, because removing {@code metadata.dir} can move older logs there.
      */
-    private static Optional<DataDirectoryWitness> checkedWitness(
+    private static Optional<VolumeWitness> checkedWitness(
             NodeConfig config, DirectoryIdentity identity, MarksFile marks) {
         MarksFile copy = MarksFile.copyIn(config.dataDirectory(), identity.clusterId());
         if (config.metadataDirectory().equals(config.dataDirectory()) && !copy.exists()) {
             return Optional.empty();
         }
-        DataDirectoryWitness witness = new DataDirectoryWitness(copy);
+        VolumeWitness witness = new VolumeWitness(copy);
         if (ContinuityGuard.isOnlyVoter(identity)
                 && witness.hasSeenMoreThan(marks.read(identity.raftName()))) {
             String evidence =

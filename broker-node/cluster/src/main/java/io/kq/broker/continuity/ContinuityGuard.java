@@ -42,7 +42,7 @@ public final class ContinuityGuard implements AutoCloseable {
     private final Config config;
     private final Supplier<DirectoryIdentity> identity;
     private final MarksStore store;
-    private final Optional<DataDirectoryWitness> dataDirectory;
+    private final Optional<VolumeWitness> dataDirectory;
     private final MarkExchange network;
     private final EventLoop loop;
     private final Clock clock;
@@ -85,7 +85,7 @@ public final class ContinuityGuard implements AutoCloseable {
             Config config,
             Supplier<DirectoryIdentity> identity,
             MarksStore store,
-            Optional<DataDirectoryWitness> dataDirectory,
+            Optional<VolumeWitness> dataDirectory,
             MarkExchange network,
             EventLoop loop,
             Clock clock) {

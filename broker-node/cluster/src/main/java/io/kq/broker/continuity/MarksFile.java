@@ -39,7 +39,7 @@ public final class MarksFile implements MarksStore {
         this.clusterId = clusterId;
     }
 
-    /** The file {@code seen-voter-marks} of a {@link DataDirectoryWitness}. */
+    /** The file {@code seen-voter-marks} of a {@link VolumeWitness}. */
     public static MarksFile copyIn(Path dataDirectory, String clusterId) {
         return new MarksFile(dataDirectory, "seen-voter-marks", clusterId);
     }

@@ -16,16 +16,16 @@ import org.slf4j.LoggerFactory;
  * coordination shards have lost entries. Their transactions would then be older than those in the
  * logs. Blocking; one thread at a time.
  */
-public final class DataDirectoryWitness {
+public final class VolumeWitness {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DataDirectoryWitness.class);
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeWitness.class);
 
     private final MarksStore copy;
 
     private @Nullable History saved;
     private boolean writesFail;
 
-    public DataDirectoryWitness(MarksStore copy) {
+    public VolumeWitness(MarksStore copy) {
         this.copy = copy;
     }
 
