@@ -7,6 +7,7 @@ import io.kq.deploy.Distribution.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,6 +114,41 @@ class LauncherIT {
         assertThat(kq(noting, "topics", "--list").lines())
                 .contains("-XX:DumpLoadedClassList=/notes");
         assertThat(kq(noting, "server", "start").lines()).contains("-XX:AOTCacheOutput=/notes");
+    }
+
+    @Test
+    void aNodeUsesOnlyAnAotCacheThatWasMadeForItsJars() throws Exception {
+        Path home = temporary.resolve("copy");
+        try (Stream<Path> files = Files.walk(Distribution.home())) {
+            for (Path file : files.filter(f -> !f.toString().matches(".*\\.(jar|jsa)")).toList()) {
+                Files.copy(
+                        file, home.resolve(Distribution.home().relativize(file)), COPY_ATTRIBUTES);
+            }
+        }
+        Path jar = Files.createFile(home.resolve("lib/kq.jar"));
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000));
+        Files.createFile(home.resolve("lib/server.jsa"));
+        Path stamp = home.resolve("lib/server.classpath.jsa");
+        assertThat(usesAotCache(home)).as("of an earlier release").isFalse();
+
+        Files.writeString(stamp, "@lib@/kq-broker-node-0.0.0.jar\n");
+        assertThat(usesAotCache(home)).as("of another version").isFalse();
+
+        Files.writeString(stamp, Files.readString(home.resolve("lib/server.classpath")));
+        Files.setLastModifiedTime(stamp, FileTime.fromMillis(2_000_000));
+        assertThat(usesAotCache(home)).as("of these jars").isTrue();
+
+        Files.setLastModifiedTime(jar, FileTime.fromMillis(3_000_000));
+        assertThat(usesAotCache(home)).as("of a jar that was replaced").isFalse();
+    }
+
+    private boolean usesAotCache(Path home) throws Exception {
+        Run run =
+                Distribution.run(
+                        new HashMap<>(Map.of("KQ_JAVA_HOME", java25.toString())),
+                        List.of(home.resolve("bin/kq").toString(), "server", "start"));
+        assertThat(run.lines()).contains("java of 25");
+        return run.lines().stream().anyMatch(line -> line.startsWith("-XX:AOTCache="));
     }
 
     @Test
