@@ -381,6 +381,8 @@ final class MirrorOperations implements AutoCloseable {
     }
 
     private void verify() {
+        // A partition is not compared if a restarted node takes its leadership back meanwhile.
+        load.workload().electPreferred();
         assertThat(run(new MirrorCommand.Verify(List.of(), ACCEPTED)).join().differences())
                 .isEmpty();
     }
