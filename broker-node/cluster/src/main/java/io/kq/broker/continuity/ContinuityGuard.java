@@ -119,8 +119,8 @@ public final class ContinuityGuard implements AutoCloseable {
     }
 
     /**
-     * The data directories have accepted this volume. A copy of its marks from any earlier would
-     * make them refuse the newer volume, if the operator has to put that back.
+     * Lets the witness save marks from now on. A start that is refused must save none: they would
+     * come from the older volume, and the node would then refuse the newer one too.
      */
     public void onNodeStarted() {
         nodeStarted = true;
