@@ -143,7 +143,6 @@ record Node(NodeAddresses addresses, String clusterId, boolean lostItsVote, Node
         NodeTransactions.endOrphans(context, served.requests().log(), tiered, stop);
         services.watch(served, health);
         awaitActive(storage.rollback().checked(lifecycle.start()), config, metadata, stop);
-        nodeMetadata.continuity().guard().onNodeStarted();
         health.checkStartup();
         Node node =
                 new Node(addresses, clusterId, boot.identity().lostItsVote(), served.requests());

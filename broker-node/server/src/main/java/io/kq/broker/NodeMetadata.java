@@ -61,7 +61,6 @@ import java.util.concurrent.CompletableFuture;
 record NodeMetadata(
         MetadataRelay relay,
         QuorumMember member,
-        NodeContinuity continuity,
         Neighbours neighbours,
         EventLoop loop,
         Optional<HostPort> raftAddress,
@@ -126,7 +125,6 @@ record NodeMetadata(
         return new NodeMetadata(
                 relay,
                 member,
-                continuity,
                 neighbours,
                 loop,
                 raftAddress,

@@ -3,13 +3,18 @@ package io.kq.broker;
 import io.kq.broker.membership.BrokerLifecycle;
 import io.kq.metadata.MetadataQuorum;
 import io.kq.metadata.MetadataSource;
+import io.kq.metadata.decision.MetadataOperation.AlterBrokerConfigs;
 import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.MetadataRecord.BrokerConfigChanged;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +26,7 @@ record NodeStop(
 
     private static final Logger log = LoggerFactory.getLogger(NodeStop.class);
     private static final Duration LEAVE_BOUND = Duration.ofSeconds(5);
-    private static final Duration FENCE_BOUND = Duration.ofSeconds(1);
+    private static final Duration COMMIT_BOUND = Duration.ofSeconds(1);
     private static final Duration LAST_DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
     /**
@@ -36,8 +41,11 @@ record NodeStop(
      * for.
      */
     void drain() throws Exception {
-
-        if (isAlone() || lifecycle.brokerEpoch() < 0) {
+        if (lifecycle.brokerEpoch() < 0) {
+            return;
+        }
+        if (isAlone()) {
+            commitNoOp();
             return;
         }
         // First, because a queue's new leader must ask its group's coordinator before it delivers.
@@ -47,6 +55,23 @@ record NodeStop(
         } else {
             log.warn("Leadership drain timed out, stopping anyway drainTimeout={}", drainTimeout);
         }
+    }
+
+    /**
+     * Ends the metadata log with a batch that no earlier snapshot has, as a drain does. The data
+     * directories save its position, and so detect a rollback to any such snapshot.
+     */
+    private void commitNoOp() throws Exception {
+        Optional<MetadataQuorum> controller =
+                metadata.quorum().filter(MetadataQuorum::isActiveController);
+        if (controller.isEmpty()) {
+            return;
+        }
+        long before = metadata.source().image().cluster().lastBatchSequence();
+        AlterBrokerConfigs nothing =
+                new AlterBrokerConfigs(BrokerConfigChanged.ALL, Map.of(), false);
+        var _ = controller.get().submit(Optional.empty(), nothing);
+        awaitImage(image -> image.cluster().lastBatchSequence() > before);
     }
 
     /**
@@ -92,19 +117,24 @@ record NodeStop(
 
     /** The next controller would list this broker to clients for a whole session timeout. */
     private void awaitFenced() throws Exception {
-        MetadataSource source = metadata.source();
-        if (source.image().broker(nodeId).filter(BrokerImage::shuttingDown).isEmpty()) {
-            return;
+        Optional<BrokerImage> self = metadata.source().image().broker(nodeId);
+        if (self.filter(BrokerImage::shuttingDown).isPresent()) {
+            awaitImage(image -> !image.isUp(nodeId));
         }
-        CompletableFuture<Void> fenced = new CompletableFuture<>();
+    }
+
+    /** Waits for at most {@link #COMMIT_BOUND}. */
+    private void awaitImage(Predicate<MetadataImage> condition) throws Exception {
+        MetadataSource source = metadata.source();
+        CompletableFuture<Void> published = new CompletableFuture<>();
         AutoCloseable subscription =
                 source.subscribe(delta -> {
-                    if (!delta.after().isUp(nodeId)) {
-                        fenced.complete(null);
+                    if (condition.test(delta.after())) {
+                        published.complete(null);
                     }
                 });
         try {
-            within(FENCE_BOUND, fenced);
+            within(COMMIT_BOUND, published);
         } finally {
             subscription.close();
         }

@@ -103,7 +103,7 @@ class MetadataRollbackIT {
         assertThat(logs(0, "young")).singleElement().asString().endsWith(".kept");
     }
 
-    /** No topic changes after the snapshot, so the metadata log has lost nothing. */
+    /** No topic changes after the snapshot, and the node stops at once. */
     @Test
     void theOnlyVoterRefusesIfOnlyItsTransactionsAreOlder() throws Exception {
         rollBackTransactions();
@@ -132,26 +132,7 @@ class MetadataRollbackIT {
         rollBackTransactions();
 
         assertThatThrownBy(() -> cluster.startNode(0, List.of("metadata.dir=")))
-                .hasStackTraceContaining("the data directory has seen a later state");
-    }
-
-    /** As after an upgrade, the data directory has no copy of the marks at the refused start. */
-    @Test
-    void aRefusedStartLeavesNoEvidenceAgainstTheNewerMetadata() throws Exception {
-        start(1, 1);
-        cluster.stopNode(0);
-        Path snapshot = copy(metadata(0), directory.resolve("snapshot"));
-        cluster.startNode(0);
-        create("young", 0);
-        cluster.stopNode(0);
-        Files.delete(cluster.dataDirectory(0).resolve("seen-voter-marks"));
-
-        Path newer = replaceMetadata(0, snapshot);
-        assertThat(refusals(0)).containsExactly(REFUSED);
-        replaceMetadata(0, newer);
-        cluster.startNode(0);
-
-        assertThat(append("young")).isEqualTo(1);
+                .hasStackTraceContaining("which the quorum has lost");
     }
 
     private void rollBackTransactions() throws Exception {

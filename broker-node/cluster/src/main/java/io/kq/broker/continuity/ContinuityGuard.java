@@ -42,7 +42,6 @@ public final class ContinuityGuard implements AutoCloseable {
     private final Config config;
     private final Supplier<DirectoryIdentity> identity;
     private final MarksStore store;
-    private final Optional<VolumeWitness> dataDirectory;
     private final MarkExchange network;
     private final EventLoop loop;
     private final Clock clock;
@@ -52,7 +51,6 @@ public final class ContinuityGuard implements AutoCloseable {
     private final Set<Peer> inFlight = new HashSet<>();
 
     private volatile Supplier<List<Progress>> groups = List::of;
-    private volatile boolean nodeStarted;
 
     /**
      * Its own history is always the one in {@link #written}: a mark is durable before it is told.
@@ -75,24 +73,17 @@ public final class ContinuityGuard implements AutoCloseable {
      */
     public record Config(List<Peer> peers, boolean allowRollback, long run) {}
 
-    /**
-     * Reads the store. Blocking.
-     *
-     * @param store on the same volume as the Raft logs
-     * @param dataDirectory present if that is, or has been, a separate {@code metadata.dir}
-     */
+    /** Reads the store. Blocking. */
     public ContinuityGuard(
             Config config,
             Supplier<DirectoryIdentity> identity,
             MarksStore store,
-            Optional<VolumeWitness> dataDirectory,
             MarkExchange network,
             EventLoop loop,
             Clock clock) {
         this.config = config;
         this.identity = identity;
         this.store = store;
-        this.dataDirectory = dataDirectory;
         this.network = network;
         this.loop = loop;
         this.clock = clock;
@@ -118,14 +109,6 @@ public final class ContinuityGuard implements AutoCloseable {
         groups = running;
     }
 
-    /**
-     * Lets the witness save marks from now on. A start that is refused must save none: they would
-     * come from the older volume, and the node would then refuse the newer one too.
-     */
-    public void onNodeStarted() {
-        nodeStarted = true;
-    }
-
     /** Another node has sent its status; completes with this node's. */
     public CompletableFuture<VoterStatus> exchange(VoterStatus peer) {
         CompletableFuture<VoterStatus> reply = new CompletableFuture<>();
@@ -141,14 +124,12 @@ public final class ContinuityGuard implements AutoCloseable {
     public void close() {
         loop.close();
         tryWrite(marks);
-        tellDataDirectory(identity.get());
     }
 
     private void tick() {
         DirectoryIdentity now = identity.get();
         if (!now.isVoter() || (now.voters().size() == 1 && !mayHaveGrown(now))) {
             admitted.complete(null);
-            tellDataDirectory(now);
         } else {
             if (isAdmitted()) {
                 advance(now);
@@ -174,18 +155,6 @@ public final class ContinuityGuard implements AutoCloseable {
         if (tryWrite(progress.equals(marked) ? marks : marks.advanced(config.run()))) {
             marked = progress;
         }
-    }
-
-    private void tellDataDirectory(DirectoryIdentity now) {
-        if (dataDirectory.isPresent() && nodeStarted && isOnlyVoter(now)) {
-            advance(now);
-            dataDirectory.get().save(written);
-        }
-    }
-
-    /** Whether no other voter can be this node's witness. */
-    public static boolean isOnlyVoter(DirectoryIdentity identity) {
-        return identity.isVoter() && identity.voters().size() == 1;
     }
 
     private void tellPeers() {

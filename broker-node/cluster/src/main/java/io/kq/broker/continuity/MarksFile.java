@@ -5,7 +5,6 @@ import io.kq.broker.continuity.core.History.Mark;
 import io.kq.broker.continuity.core.Marks;
 import io.kq.runtime.io.ChecksummedFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,21 +30,8 @@ public final class MarksFile implements MarksStore {
 
     /** In the data directory that holds the Raft logs. */
     public MarksFile(Path directory, String clusterId) {
-        this(directory, "voter-marks", clusterId);
-    }
-
-    private MarksFile(Path directory, String name, String clusterId) {
-        this.file = new ChecksummedFile(directory.resolve(name), "kq voter marks 1");
+        this.file = new ChecksummedFile(directory.resolve("voter-marks"), "kq voter marks 1");
         this.clusterId = clusterId;
-    }
-
-    /** The file {@code seen-voter-marks} of a {@link VolumeWitness}. */
-    public static MarksFile copyIn(Path dataDirectory, String clusterId) {
-        return new MarksFile(dataDirectory, "seen-voter-marks", clusterId);
-    }
-
-    public boolean exists() {
-        return Files.exists(file.path());
     }
 
     /**

@@ -4,7 +4,7 @@ import io.kq.broker.continuity.core.Marks;
 import java.io.IOException;
 import java.util.UUID;
 
-/** Keeps a node's marks, or a copy of them. Blocking; one writer. */
+/** Keeps a node's marks on the same volume as its Raft logs. Blocking; one writer. */
 public interface MarksStore {
 
     /** What was last written, for the node with this name in Raft. */

@@ -55,9 +55,7 @@ final class SimulatedVoter implements MarksStore {
             admitted = CompletableFuture.completedFuture(null);
             return;
         }
-        guard =
-                new ContinuityGuard(
-                        config, () -> identity, this, Optional.empty(), network, loop, clock);
+        guard = new ContinuityGuard(config, () -> identity, this, network, loop, clock);
         guard.watch(() -> List.of(progress));
         admitted = guard.start();
     }

@@ -52,8 +52,8 @@ final class RollbackGuard {
     private boolean admitted;
     private boolean refused;
 
-    /** The image of the last save that was started, unless that has failed. */
-    private volatile MetadataImage saving = MetadataImage.EMPTY;
+    /** The batch sequence of the last save that was started; 0 if that has failed. */
+    private volatile long saving;
 
     private volatile boolean saveInProgress;
 
@@ -242,27 +242,19 @@ final class RollbackGuard {
     }
 
     /**
-     * Saves in the background if a topic has changed. Other changes wait for the shutdown, so an
-     * idle node does not write, and snapshots of its volumes may be moments apart.
+     * Saves in the background after any batch, also an idle controller's no-op. The coordination
+     * shards share their volumes with the metadata log, so a lost no-op shows that offsets and
+     * transactions may be lost too.
      */
     void saveIfChanged(MetadataImage image, Supplier<Set<TopicIdPartition>> replicas) {
-        if (!admitted || refused || saveInProgress || !differs(image, saving)) {
+        long sequence = image.cluster().lastBatchSequence();
+        if (!admitted || refused || saveInProgress || sequence == saving) {
             return;
         }
-        saving = image;
+        saving = sequence;
         saveInProgress = true;
         SeenMetadata seen = SeenMetadata.of(image, replicas.get());
         background.execute(() -> save(seen));
-    }
-
-    /**
-     * Whether topics or feature levels have changed. Comparing references is enough, because images
-     * share their unchanged parts.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean differs(MetadataImage image, MetadataImage other) {
-        return image.topics() != other.topics()
-                || image.cluster().featureLevels() != other.cluster().featureLevels();
     }
 
     private synchronized void save(SeenMetadata seen) {
@@ -272,7 +264,7 @@ final class RollbackGuard {
                 saved = seen;
             }
         } catch (RuntimeException e) {
-            saving = MetadataImage.EMPTY;
+            saving = 0;
             throw e;
         } finally {
             saveInProgress = false;

@@ -155,6 +155,22 @@ class RollbackGuardTest implements DiskHistory {
                 .isEqualTo(Set.of(LOG));
     }
 
+    /** The lost batches may have revoked access, and the shards have gone back with them. */
+    @ParameterizedTest
+    @ValueSource(ints = {9, 10})
+    void refusesAfterACrashEvenIfNoTopicHasChanged(int level) {
+        bootstrap(level);
+        RollbackGuard guard = start();
+        guard.saveIfChanged(image, Set::of);
+        MetadataImage snapshot = image;
+        idle(5);
+        guard.saveIfChanged(image, Set::of);
+
+        restartVoter(snapshot);
+
+        assertThat(start().hasRefused()).isTrue();
+    }
+
     @Test
     void explainsOnlyTheLogsThatTheQuorumsHistoryHasAssigned() {
         runAndCrash(10);

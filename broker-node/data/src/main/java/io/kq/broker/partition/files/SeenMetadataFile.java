@@ -28,6 +28,8 @@ public final class SeenMetadataFile {
 
     private final ChecksummedFile file;
 
+    private boolean writesFail;
+
     /**
      * Creates the accessor. The file's header has the cluster id, so that a restored cluster, whose
      * metadata log differs, ignores it.
@@ -81,8 +83,8 @@ public final class SeenMetadataFile {
     }
 
     /**
-     * Writes the file, and only logs a failure. With an outdated file, the node detects fewer
-     * rollbacks and sets aside some logs that it could have deleted.
+     * Writes the file, and only logs the first of a series of failures. With an outdated file, the
+     * node detects fewer rollbacks and sets aside some logs that it could have deleted.
      */
     public void write(SeenMetadata seen) {
         Map<UUID, StringBuilder> topics = new TreeMap<>();
@@ -98,8 +100,15 @@ public final class SeenMetadataFile {
                 lines.add(line + (seen.topicsWithJobs().contains(id) ? " " + JOBS : "")));
         try {
             file.write(lines);
+            writesFail = false;
         } catch (IOException e) {
-            LOG.warn("Failed to save the metadata position file={}: {}", file.path(), e.toString());
+            if (!writesFail) {
+                LOG.warn(
+                        "Failed to save the metadata position file={}: {}",
+                        file.path(),
+                        e.toString());
+            }
+            writesFail = true;
         }
     }
 
