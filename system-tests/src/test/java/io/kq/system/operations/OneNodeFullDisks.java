@@ -88,8 +88,13 @@ final class OneNodeFullDisks {
         LinePartition lines = startWithoutReserve(node).faulty();
         leaveFree(node, 10 * MIB);
         produceUntilFull(node, lines);
-        onDisk(node, "! head -c 32M /dev/zero >> \"$disk/filler\"");
-        assertThat(freeBytes(node)).isZero();
+        // The node frees a block if it is replacing a file at that moment.
+        eventually(
+                "no byte is free",
+                () -> {
+                    onDisk(node, "! head -c 32M /dev/zero >> \"$disk/filler\"");
+                    return freeBytes(node) == 0;
+                });
         lines.assertHasAcknowledgedLines();
         return lines;
     }
