@@ -40,6 +40,8 @@ public final class FollowedMetadata implements MetadataSource, AutoCloseable {
      *
      * @throws io.kq.protocol.RejectedException NOT_READY: the stream goes back behind what was
      *     applied (invariant M9); drop it and follow another voter from {@link #image}
+     * @throws io.kq.metadata.publish.MetadataRolledBackException if the quorum has lost a batch
+     *     that was applied
      */
     public void onItem(FeedItem item) {
         followed.apply(item).ifPresent(publisher::publish);

@@ -20,14 +20,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * After a crash, the volumes with the Raft logs are restored from snapshots of one instant, and the
- * other volumes are not. No topic has changed since: only a committed offset would be lost.
+ * The voters go back to one instant, and some other volume does not. No topic has changed since.
  */
 @Tag("slow")
 class RolledBackQuorumIT {
@@ -37,6 +37,7 @@ class RolledBackQuorumIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
+    /** After a crash. Only a committed offset would be lost. */
     @ParameterizedTest
     @CsvSource({"3, metadata.dir", "1, data.dirs"})
     void theNodesRefuseUntilTheNewerVolumesAreBack(int nodeCount, String setting)
@@ -49,13 +50,19 @@ class RolledBackQuorumIT {
                 node.set(setting, volume(node, "raft") + others);
             }
             cluster.startDeadNodes();
-            String clusterId = admin.describeCluster().join().clusterId();
+            String clusterId = clusterId(cluster);
             admin.createTopic(NewTopic.of(PARTITION.topic(), 1)).join();
             commit(admin, 1);
 
             snapshot(nodes);
             commit(admin, 2);
-            awaitSaved(nodes, clusterId);
+            long newest = 0;
+            for (NodeProcess node : nodes) {
+                newest = Math.max(newest, lastSequence(volume(node, "snapshot"), clusterId));
+            }
+            for (NodeProcess node : nodes) {
+                awaitSavedAfter(newest, node, clusterId);
+            }
             nodes.forEach(NodeProcess::kill);
             replaceRaftVolumes(nodes, "snapshot", "newer");
 
@@ -69,8 +76,41 @@ class RolledBackQuorumIT {
         }
     }
 
+    /** The restored voter never reaches the broker's term, so the broker gets no batch from it. */
+    @Test
+    void aRunningBrokerExitsWhenItsOnlyVoterIsRestored() throws IOException {
+        try (Cluster cluster = Cluster.prepare(directory, 2)) {
+            NodeProcess voter = cluster.node(0);
+            NodeProcess broker = cluster.node(1);
+            cluster.startDeadNodes();
+            String clusterId = clusterId(cluster);
+            voter.kill();
+            FileTrees.copy(voter.dataDirectory(), volume(voter, "snapshot"));
+            for (int restart = 0; restart < 2; restart++) {
+                long sequence = lastSequence(voter.dataDirectory(), clusterId);
+                cluster.startDeadNodes();
+                awaitSavedAfter(sequence, broker, clusterId);
+                voter.kill();
+            }
+            FileTrees.delete(voter.dataDirectory());
+            FileTrees.copy(volume(voter, "snapshot"), voter.dataDirectory());
+            assertThat(broker.isAlive()).isTrue();
+
+            voter.start();
+
+            assertThat(broker.awaitEnd()).isEqualTo(1);
+            assertThat(broker.errors()).contains("[METADATA_ROLLED_BACK]");
+        }
+    }
+
     private static Path volume(NodeProcess node, String name) {
         return node.dataDirectory().resolveSibling(name);
+    }
+
+    private static String clusterId(Cluster cluster) {
+        try (KqAdmin admin = KqAdmin.open(ClientConfig.of(cluster.bootstrap()))) {
+            return admin.describeCluster().join().clusterId();
+        }
     }
 
     private static void commit(KqAdmin admin, long offset) {
@@ -94,23 +134,15 @@ class RolledBackQuorumIT {
         }
     }
 
-    /** Waits until each data directory has seen a later batch than the snapshots have. */
-    private static void awaitSaved(List<NodeProcess> nodes, String clusterId) throws IOException {
-        long newest = 0;
-        for (NodeProcess node : nodes) {
-            Path raft = volume(node, "snapshot").resolve("raft");
-            newest =
-                    Math.max(
-                            newest,
-                            RaftDisk.metadata(raft, clusterId).cluster().lastBatchSequence());
-        }
-        long sequence = newest;
-        for (NodeProcess node : nodes) {
-            SeenMetadataFile file = new SeenMetadataFile(node.dataDirectory(), clusterId);
-            eventually(
-                    "node " + node.id() + " saves a position after " + sequence,
-                    () -> file.read().filter(seen -> seen.sequence() > sequence).isPresent());
-        }
+    private static long lastSequence(Path volume, String clusterId) throws IOException {
+        return RaftDisk.metadata(volume.resolve("raft"), clusterId).cluster().lastBatchSequence();
+    }
+
+    private static void awaitSavedAfter(long sequence, NodeProcess node, String clusterId) {
+        SeenMetadataFile file = new SeenMetadataFile(node.dataDirectory(), clusterId);
+        eventually(
+                "node " + node.id() + " saves a position after " + sequence,
+                () -> file.read().filter(seen -> seen.sequence() > sequence).isPresent());
     }
 
     private static void replaceRaftVolumes(List<NodeProcess> nodes, String with, String aside)

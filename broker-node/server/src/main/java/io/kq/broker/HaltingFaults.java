@@ -2,6 +2,7 @@ package io.kq.broker;
 
 import io.kq.broker.config.StartRefusedException;
 import io.kq.metadata.codec.UnknownRecordException;
+import io.kq.metadata.publish.MetadataRolledBackException;
 import io.kq.runtime.FaultHandler;
 import io.kq.runtime.OutOfMemoryExit;
 import java.util.Optional;
@@ -31,9 +32,14 @@ final class HaltingFaults implements FaultHandler {
                 outOfMemoryExit.await();
             }
             Optional<StartRefusedException> refusal =
-                    cause instanceof StartRefusedException refused
-                            ? Optional.of(refused)
-                            : tooOld(cause);
+                    switch (cause) {
+                        case StartRefusedException refused -> Optional.of(refused);
+                        case MetadataRolledBackException rolledBack ->
+                                Optional.of(
+                                        NodeRollback.refusal(
+                                                String.valueOf(rolledBack.getMessage())));
+                        default -> tooOld(cause);
+                    };
             if (refusal.isPresent()) {
                 exitCode = refusal.get().exitCode();
             }

@@ -73,15 +73,18 @@ final class NodeRollback implements DiskHistory {
 
     @Override
     public void onRollback(String evidence) {
-        StartRefusedException refusal =
-                StartRefusedException.failed(
-                        "METADATA_ROLLED_BACK",
-                        "the quorum's metadata is older than this node's data: " + evidence,
-                        "put the voters' newer metadata back; if it is lost, stop all nodes, run kq"
-                                + " server backup FILE on a voter, and then kq server restore FILE"
-                                + " --execute on every node, which deletes no records");
+        StartRefusedException refusal = refusal(evidence);
         if (!started.completeExceptionally(refusal)) {
             faults.onFault("metadata", refusal);
         }
+    }
+
+    static StartRefusedException refusal(String evidence) {
+        return StartRefusedException.failed(
+                "METADATA_ROLLED_BACK",
+                "the quorum's metadata is older than this node's data: " + evidence,
+                "put the voters' newer metadata back; if it is lost, stop all nodes, run kq"
+                        + " server backup FILE on a voter, and then kq server restore FILE"
+                        + " --execute on every node, which deletes no records");
     }
 }

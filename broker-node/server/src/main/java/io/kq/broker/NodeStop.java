@@ -37,8 +37,8 @@ record NodeStop(
     private static final Duration FAREWELL = Duration.ofMillis(300);
 
     /**
-     * Waits until others lead what this node led, and a moment more. A lone node has nobody to wait
-     * for.
+     * Waits until others lead what this node led, and a moment more. A lone node only commits a
+     * no-op.
      */
     void drain() throws Exception {
         if (lifecycle.brokerEpoch() < 0) {

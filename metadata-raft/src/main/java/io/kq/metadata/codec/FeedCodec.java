@@ -2,14 +2,17 @@ package io.kq.metadata.codec;
 
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
+import io.kq.internal.v1.FeedHeartbeat;
 import io.kq.internal.v1.FollowResponse;
 import io.kq.internal.v1.ImagePart;
 import io.kq.metadata.publish.FeedEncoder;
 import io.kq.metadata.publish.FeedFrame;
 import io.kq.metadata.publish.FeedItem;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** Items of a feed to protobuf and back. Any thread. */
 public final class FeedCodec {
@@ -27,6 +30,13 @@ public final class FeedCodec {
                     ImagePart.Builder part = ImagePart.newBuilder().setLast(last);
                     records.forEach(record -> part.addRecords(record.accept(ToProto.INSTANCE)));
                     return part.build().toByteArray();
+                }
+
+                @Override
+                public byte[] heartbeat(Optional<ControllerTerm> latestTerm) {
+                    FeedHeartbeat.Builder heartbeat = FeedHeartbeat.newBuilder();
+                    latestTerm.map(ToProto::term).ifPresent(heartbeat::setLatestTerm);
+                    return heartbeat.build().toByteArray();
                 }
             };
 
@@ -86,7 +96,10 @@ public final class FeedCodec {
                             item.getIndex(),
                             item.getTerm(),
                             item.getControllerId(),
-                            item.getControllerTerm());
+                            item.getControllerTerm(),
+                            Optional.of(item.getHeartbeat())
+                                    .filter(FeedHeartbeat::hasLatestTerm)
+                                    .map(heartbeat -> FromProto.term(heartbeat.getLatestTerm())));
             case ITEM_NOT_SET ->
                     throw new UnknownRecordException(
                             "an item of the metadata feed that this version does not know");

@@ -11,6 +11,7 @@ import io.kq.internal.v1.BrokerShuttingDownRecord;
 import io.kq.internal.v1.BrokerUnfencedRecord;
 import io.kq.internal.v1.BrokerUnregisteredRecord;
 import io.kq.internal.v1.ClusterRecord;
+import io.kq.internal.v1.ControllerTermRecord;
 import io.kq.internal.v1.CoordinatorChangedRecord;
 import io.kq.internal.v1.EndpointRecord;
 import io.kq.internal.v1.FeatureLevelRecord;
@@ -181,13 +182,11 @@ final class FromProto {
                 record.getCreatedAtMs(),
                 record.getCoordinationShardCount(),
                 record.getLastBatchSequence(),
-                record.getTermsList().stream()
-                        .map(term ->
-                                new ControllerTerm(
-                                        term.getTerm(),
-                                        term.getFirstSequence(),
-                                        term.getStartedAtMs()))
-                        .toList());
+                record.getTermsList().stream().map(FromProto::term).toList());
+    }
+
+    static ControllerTerm term(ControllerTermRecord term) {
+        return new ControllerTerm(term.getTerm(), term.getFirstSequence(), term.getStartedAtMs());
     }
 
     private static MetadataRecord brokerRegistered(BrokerRegisteredRecord record) {

@@ -114,7 +114,7 @@ enum ToProto implements RecordVisitor<MetadataRecord> {
                 .build();
     }
 
-    private static ControllerTermRecord term(ControllerTerm term) {
+    static ControllerTermRecord term(ControllerTerm term) {
         return ControllerTermRecord.newBuilder()
                 .setTerm(term.term())
                 .setFirstSequence(term.firstSequence())

@@ -15,7 +15,6 @@ public record FeedFrame(
     public enum Kind {
         IMAGE_PART,
         BATCH,
-        /** The payload is empty. */
         HEARTBEAT
     }
 }

@@ -1,8 +1,10 @@
 package io.kq.metadata.publish;
 
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** One message of the metadata feed from a voter to a follower. Items arrive in log order. */
 public sealed interface FeedItem {
@@ -67,8 +69,15 @@ public sealed interface FeedItem {
     /**
      * Shows that the sender is alive. It is sent periodically, and at once when the controller
      * changes.
+     *
+     * @param latestTerm the newest that the sender's metadata records, if it records any
      */
-    record Heartbeat(long index, long term, int controllerId, long controllerTerm)
+    record Heartbeat(
+            long index,
+            long term,
+            int controllerId,
+            long controllerTerm,
+            Optional<ControllerTerm> latestTerm)
             implements FeedItem {
         @Override
         public <R> R accept(Visitor<R> visitor) {

@@ -1,5 +1,6 @@
 package io.kq.metadata.publish;
 
+import io.kq.metadata.image.HistoryPoint;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.runtime.EventLoop;
@@ -25,7 +26,6 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
     private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(500);
     private static final int RING_COUNT_MAX = 10_000;
     private static final long RING_BYTES_MAX = 16L << 20;
-    private static final byte[] NO_PAYLOAD = {};
 
     private final EventLoop loop;
     private final FeedEncoder encoder;
@@ -186,7 +186,8 @@ public final class FeedServer implements MetadataFeed, AutoCloseable {
         private void heartbeat() {
             if (listener.isReady()) {
                 MetadataImage applied = image;
-                send(FeedFrame.Kind.HEARTBEAT, applied.index(), applied.term(), NO_PAYLOAD);
+                byte[] payload = encoder.heartbeat(HistoryPoint.lastOf(applied.cluster()).term());
+                send(FeedFrame.Kind.HEARTBEAT, applied.index(), applied.term(), payload);
             }
         }
 

@@ -1,9 +1,12 @@
 package io.kq.metadata.publish;
 
+import io.kq.metadata.image.HistoryPoint;
+import io.kq.metadata.image.HistoryPoint.Verdict;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -43,6 +46,7 @@ public final class FollowedImage implements FeedItem.Visitor<Optional<MetadataDe
      * @throws RejectedException NOT_READY if the item's index is not above the image's, or its term
      *     is lower. A node's metadata never goes backwards, whichever voter it follows (invariant
      *     M9)
+     * @throws MetadataRolledBackException if the sender has replaced a batch of this image
      */
     public Optional<MetadataDelta> apply(FeedItem item) {
         return item.accept(this);
@@ -72,7 +76,21 @@ public final class FollowedImage implements FeedItem.Visitor<Optional<MetadataDe
 
     @Override
     public Optional<MetadataDelta> onHeartbeat(FeedItem.Heartbeat item) {
+        item.latestTerm().ifPresent(this::checkSameHistory);
         return Optional.empty();
+    }
+
+    /**
+     * A voter that merely lags has only terms that this image has too. A rolled-back quorum begins
+     * a new one, and would send no batch until it has passed this image.
+     */
+    private void checkSameHistory(ControllerTerm term) {
+        long sequence = term.firstSequence();
+        if (sequence <= image.cluster().lastBatchSequence()
+                && new HistoryPoint(sequence, Optional.of(term)).in(image.cluster())
+                        == Verdict.LOST) {
+            throw new MetadataRolledBackException(sequence);
+        }
     }
 
     private void checkForward(FeedItem item) {

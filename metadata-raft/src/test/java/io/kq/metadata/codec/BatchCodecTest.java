@@ -12,6 +12,7 @@ import io.kq.metadata.publish.FeedEncoder;
 import io.kq.metadata.publish.FeedFrame;
 import io.kq.metadata.publish.FeedFrame.Kind;
 import io.kq.metadata.publish.FeedItem;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
@@ -25,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -150,7 +152,10 @@ class BatchCodecTest {
         assertThat(transmit(new FeedFrame(Kind.IMAGE_PART, 5, 2, 1, 3, empty)))
                 .isEqualTo(new FeedItem.ImagePart(5, 2, 1, 3, List.of(), false));
         assertThat(transmit(new FeedFrame(Kind.HEARTBEAT, -1, 0, -1, 0, new byte[0])))
-                .isEqualTo(new FeedItem.Heartbeat(-1, 0, -1, 0));
+                .isEqualTo(new FeedItem.Heartbeat(-1, 0, -1, 0, Optional.empty()));
+        Optional<ControllerTerm> term = Optional.of(new ControllerTerm(2, 4, 6));
+        assertThat(transmit(new FeedFrame(Kind.HEARTBEAT, 5, 2, 1, 3, encoder.heartbeat(term))))
+                .isEqualTo(new FeedItem.Heartbeat(5, 2, 1, 3, term));
     }
 
     private static void assertRefused(io.kq.internal.v1.MetadataRecord record) {

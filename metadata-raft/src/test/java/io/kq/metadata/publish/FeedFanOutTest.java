@@ -10,6 +10,7 @@ import io.kq.metadata.codec.FeedWire;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.ControllerTerm;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
 import io.kq.metadata.record.MetadataRecord.NoOp;
@@ -17,6 +18,7 @@ import io.kq.runtime.ManualClock;
 import io.kq.runtime.ManualEventLoop;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,6 +53,11 @@ class FeedFanOutTest {
         public byte[] imagePart(List<MetadataRecord> records, boolean last) {
             images += last ? 1 : 0;
             return FeedCodec.ENCODER.imagePart(records, last);
+        }
+
+        @Override
+        public byte[] heartbeat(Optional<ControllerTerm> latestTerm) {
+            return FeedCodec.ENCODER.heartbeat(latestTerm);
         }
     }
 

@@ -4,10 +4,12 @@ import static io.kq.metadata.image.Images.batch;
 import static io.kq.metadata.image.Images.topic;
 import static io.kq.metadata.image.Images.withBrokers;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.kq.metadata.codec.FeedCodec;
 import io.kq.metadata.codec.FeedWire;
+import io.kq.metadata.image.HistoryPoint;
 import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
@@ -216,7 +218,9 @@ class FeedServerTest {
         server.onController(2, 9);
         loop.runDue();
         assertThat(listener.items.get(listener.items.size() - 1))
-                .isEqualTo(new FeedItem.Heartbeat(10, 2, 2, 9));
+                .isEqualTo(
+                        new FeedItem.Heartbeat(
+                                10, 2, 2, 9, HistoryPoint.lastOf(image.cluster()).term()));
         clock.advance(Duration.ofMillis(500));
         loop.runDue();
         assertThat(listener.count(FeedItem.Heartbeat.class)).isEqualTo(before + 2);
@@ -258,6 +262,37 @@ class FeedServerTest {
         }
         assertThat(followed.apply(new FeedItem.Batch(11, 2, -1, 0, batch(at10, 2, new NoOp()))))
                 .isPresent();
+    }
+
+    @Test
+    void followerTellsARolledBackVoterFromOneThatLagsOrIsAhead() {
+        MetadataImage inTerm2 = afterNoOp(withBrokers(0), 2);
+        MetadataImage inTerm3 = afterNoOp(afterNoOp(inTerm2, 2), 3);
+        FollowedImage followed = new FollowedImage(inTerm3);
+
+        for (MetadataImage voter :
+                List.of(MetadataImage.EMPTY, inTerm2, inTerm3, afterNoOp(inTerm3, 4))) {
+            assertThat(followed.apply(heartbeatOf(voter))).isEmpty();
+        }
+        for (int term : List.of(3, 4)) {
+            FeedItem restored = heartbeatOf(afterNoOp(inTerm2, term));
+            assertThatThrownBy(() -> followed.apply(restored))
+                    .isInstanceOf(MetadataRolledBackException.class);
+        }
+    }
+
+    private static MetadataImage afterNoOp(MetadataImage before, long term) {
+        MetadataBatch batch = batch(before, term, new NoOp());
+        return ImageTransition.apply(before, batch, before.index() + 1, term).after();
+    }
+
+    private static FeedItem heartbeatOf(MetadataImage voter) {
+        return new FeedItem.Heartbeat(
+                voter.index(),
+                voter.term(),
+                0,
+                voter.term(),
+                HistoryPoint.lastOf(voter.cluster()).term());
     }
 
     @Test

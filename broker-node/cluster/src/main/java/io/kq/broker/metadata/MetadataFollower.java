@@ -4,6 +4,7 @@ import io.kq.broker.metadata.FeedConnector.Feed;
 import io.kq.metadata.FollowedMetadata;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.publish.FeedItem;
+import io.kq.metadata.publish.MetadataRolledBackException;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
 import io.kq.runtime.Clock;
@@ -80,7 +81,7 @@ public final class MetadataFollower {
      * Follows one of {@code voters}.
      *
      * @param voters as they are known at the time; never empty
-     * @param faults told if the feed cannot be understood: the process must end
+     * @param faults told if the feed cannot be understood or is rolled back: the process must end
      * @param pending has the time without a feed that delivers
      */
     public MetadataFollower(
@@ -186,6 +187,10 @@ public final class MetadataFollower {
             metadata.onItem(item);
         } catch (RejectedException behind) {
             ended(number, behind);
+            return;
+        } catch (MetadataRolledBackException rolledBack) {
+            stop();
+            faults.onFault("metadata feed of node " + voterId, rolledBack);
             return;
         }
         // After applying: the time that a large image takes here is not silence of the voter.

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Detects that the cluster metadata is older than this node's logs, for example after the voters'
  * disks were restored from a snapshot, and stops the node. Acting on such metadata would delete the
- * topics that it does not know, and elect leaders in epochs that the logs have already passed.
+ * topics that it does not know, restore revoked access, and elect leaders in epochs that the logs
+ * have already passed.
  *
  * <p>A log that the metadata does not assign to this node may be deleted only if the quorum's
  * history includes a state that did assign it, because a later record must then have removed it.
@@ -242,9 +243,9 @@ final class RollbackGuard {
     }
 
     /**
-     * Saves in the background after any batch, also an idle controller's no-op. The coordination
-     * shards share their volumes with the metadata log, so a lost no-op shows that offsets and
-     * transactions may be lost too.
+     * Saves in the background if there is a new batch, including an idle controller's no-op. The
+     * coordination shards share their volumes with the metadata log, so a lost no-op shows that
+     * offsets and transactions may be lost too.
      */
     void saveIfChanged(MetadataImage image, Supplier<Set<TopicIdPartition>> replicas) {
         long sequence = image.cluster().lastBatchSequence();

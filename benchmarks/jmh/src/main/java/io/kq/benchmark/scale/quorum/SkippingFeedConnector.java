@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Receives every byte of the metadata feed, but skips the records instead of decoding them. The
@@ -114,7 +115,8 @@ record SkippingFeedConnector(int nodeId, NodeChannels channels) implements FeedC
             }
             return batch
                     ? new FeedItem.Batch(index, term, controllerId, controllerTerm, NO_RECORDS)
-                    : new FeedItem.Heartbeat(index, term, controllerId, controllerTerm);
+                    : new FeedItem.Heartbeat(
+                            index, term, controllerId, controllerTerm, Optional.empty());
         }
 
         private static boolean readWhetherLast(CodedInputStream in) throws IOException {

@@ -10,6 +10,7 @@ import io.kq.metadata.publish.FeedItem;
 import io.kq.runtime.Clock;
 import io.kq.runtime.work.PendingWork;
 import java.util.List;
+import java.util.Optional;
 
 /** Follows the metadata feed with the broker's own code. Any thread. */
 final class Subscriber implements AutoCloseable {
@@ -57,7 +58,11 @@ final class Subscriber implements AutoCloseable {
         metadata.onItem(
                 hasApplied(image.index())
                         ? new FeedItem.Heartbeat(
-                                image.index(), image.term(), controller.nodeId(), controller.term())
+                                image.index(),
+                                image.term(),
+                                controller.nodeId(),
+                                controller.term(),
+                                Optional.empty())
                         : new FeedItem.ImagePart(
                                 image.index(),
                                 image.term(),
