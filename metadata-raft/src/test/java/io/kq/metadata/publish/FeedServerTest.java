@@ -2,6 +2,7 @@ package io.kq.metadata.publish;
 
 import static io.kq.metadata.image.Images.batch;
 import static io.kq.metadata.image.Images.topic;
+import static io.kq.metadata.image.Images.with;
 import static io.kq.metadata.image.Images.withBrokers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,8 +15,10 @@ import io.kq.metadata.image.ImageRecords;
 import io.kq.metadata.image.ImageTransition;
 import io.kq.metadata.image.MetadataDelta;
 import io.kq.metadata.image.MetadataImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataBatch;
 import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.NoOp;
 import io.kq.protocol.ErrorCode;
 import io.kq.protocol.RejectedException;
@@ -266,7 +269,8 @@ class FeedServerTest {
 
     @Test
     void followerTellsARolledBackVoterFromOneThatLagsOrIsAhead() {
-        MetadataImage inTerm2 = afterNoOp(withBrokers(0), 2);
+        var recordsTerms = new FeatureLevelChanged(FeatureLevel.METADATA, 10);
+        MetadataImage inTerm2 = afterNoOp(with(withBrokers(0), recordsTerms), 2);
         MetadataImage inTerm3 = afterNoOp(afterNoOp(inTerm2, 2), 3);
         FollowedImage followed = new FollowedImage(inTerm3);
 
