@@ -7,6 +7,7 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.Capability;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.protocol.history.History;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -293,17 +294,31 @@ public final class LogComparison {
      * Whether the witness followed a later leader than the other log did. That leader had all
      * committed records, so the records that it lacked were not committed at that time. A still
      * later leader may have committed them (Raft, figure 8). Its replicas' marks show that, unless
-     * their volumes were rolled back, which is why a sign of a rollback makes this false. The
-     * partition also records such a late commit, but only from {@code metadata.version} 7.
+     * their volumes were rolled back. After a sign of a rollback, only the metadata can rule it
+     * out.
      */
     private boolean outranks(Answer witness, Answer other) {
         int rank = rank(witness);
-        boolean lastLeader = rank >= partition.leaderEpoch() - 1;
         boolean rolledBack =
                 answers.stream()
                         .filter(answer -> answer.log().readable() && wasEligible(answer))
                         .anyMatch(member -> !holdsAllKnownCommitted(member));
-        return rank == PRESUMED_COMPLETE || (rank > rank(other) && (lastLeader || !rolledBack));
+        return rank == PRESUMED_COMPLETE
+                || (rank > rank(other) && (!rolledBack || rulesOutLateCommitsAfter(rank)));
+    }
+
+    /**
+     * Whether the metadata shows that no leader after this epoch made a late commit: there was no
+     * such leader, or none recorded one (rule 47). The record is incomplete in a cluster that has
+     * run below {@code metadata.version} 7, and for the leader epochs that a restore skips. Only
+     * skipping raises the leader epoch faster than the partition epoch.
+     */
+    private boolean rulesOutLateCommitsAfter(int epoch) {
+        int laterEpochs = partition.leaderEpoch() - epoch;
+        boolean recordIsComplete =
+                image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)
+                        && laterEpochs <= partition.partitionEpoch();
+        return laterEpochs <= 1 || (recordIsComplete && partition.lateCommitEpoch() <= epoch);
     }
 
     /** Whether the election must wait for this replica's report. */

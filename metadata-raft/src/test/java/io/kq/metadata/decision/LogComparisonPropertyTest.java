@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the comparison, which sees only reports, against full histories (R17). */
 class LogComparisonPropertyTest {
@@ -32,6 +34,8 @@ class LogComparisonPropertyTest {
             with(
                     Images.withBrokers(0, 1, 2),
                     new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
+
+    private MetadataImage cluster = BROKERS;
 
     @Test
     void crashesLoseNoCommittedRecordAndUndoNoDeletion() {
@@ -49,8 +53,10 @@ class LogComparisonPropertyTest {
         }
     }
 
-    @Test
-    void restoredDisksLoseNoCommittedRecordThatAReplicaStillHas() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.METADATA_SCALE, FeatureLevel.METADATA_0_3})
+    void restoredDisksLoseNoCommittedRecordThatAReplicaStillHas(int bootstrapLevel) {
+        cluster = with(BROKERS, new FeatureLevelChanged(FeatureLevel.DEFAULTS, bootstrapLevel));
         int elections = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
             PartitionHistory history = new PartitionHistory(seed);
@@ -124,8 +130,7 @@ class LogComparisonPropertyTest {
         }
     }
 
-    private static Elect elect(
-            long seed, PartitionHistory history, IntFunction<ReplicaReport> reports) {
+    private Elect elect(long seed, PartitionHistory history, IntFunction<ReplicaReport> reports) {
         Verdict verdict = verdict(history, reports);
         assertThat(verdict)
                 .as("seed %d: %s", seed, REPLICAS.stream().map(reports::apply).toList())
@@ -134,14 +139,14 @@ class LogComparisonPropertyTest {
     }
 
     /** After the deletion that the first verdict may ask for. */
-    private static Verdict verdict(PartitionHistory history, IntFunction<ReplicaReport> reports) {
+    private Verdict verdict(PartitionHistory history, IntFunction<ReplicaReport> reports) {
         if (compare(history, reports) instanceof DeleteFirst first) {
             history.deleteBefore(first.leader().brokerId(), (int) first.startOffset());
         }
         return compare(history, reports);
     }
 
-    private static Verdict compare(PartitionHistory history, IntFunction<ReplicaReport> reports) {
+    private Verdict compare(PartitionHistory history, IntFunction<ReplicaReport> reports) {
         // A cluster with an older broker has not been upgraded, and records none.
         boolean upgraded = REPLICAS.stream().allMatch(id -> reports.apply(id).mark().isPresent());
         int lateCommitEpoch = upgraded ? history.lateCommitEpoch() : 0;
@@ -160,7 +165,7 @@ class LogComparisonPropertyTest {
                         lateCommitEpoch,
                         0);
         MetadataImage image =
-                with(BROKERS, new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
+                with(cluster, new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
         List<Answer> answers =
                 REPLICAS.stream().map(id -> new Answer(id, 100 + id, reports.apply(id))).toList();
         return new LogComparison(image.topic("t").orElseThrow().partitions().get(0), answers, image)

@@ -31,6 +31,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Broker 0 was the last in-sync replica and restarted uncleanly. Reports are those of version 0.2.0
@@ -367,6 +369,52 @@ class LogComparisonTest {
         Answer lateLeader =
                 marked(log(2, 0, 10, knows(5, 1), epoch(1, 0)), HistoryMark.reaching(4));
         assertThat(verdict(restored, other, lateLeader)).isEqualTo(new Elect(other, false));
+    }
+
+    /** Broker 1 was cut off as the leader of epoch 0, and broker 2 has lost its disk. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, 3, 0, true",
+        "true, 3, 1, true",
+        "true, 3, 2, false",
+        "false, 3, 0, false",
+        "true, 1000003, 0, false"
+    })
+    void aLostDiskBlocksTheElectionOnlyIfALateCommitIsPossible(
+            boolean alwaysRecorded, int leaderEpoch, int lateCommitEpoch, boolean elects) {
+        List<Integer> none = List.of();
+        PartitionState state =
+                new PartitionState(
+                        List.of(0, 1, 2),
+                        List.of(2),
+                        none,
+                        -1,
+                        leaderEpoch,
+                        7,
+                        none,
+                        none,
+                        List.of(2, 0),
+                        0,
+                        lateCommitEpoch,
+                        0);
+        image =
+                with(
+                        Images.withBrokers(0, 1, 2),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3),
+                        new TopicCreated(TOPIC, "t", List.of(state), Map.of(), false, 1));
+        if (alwaysRecorded) {
+            image =
+                    with(
+                            image,
+                            new FeatureLevelChanged(
+                                    FeatureLevel.DEFAULTS, FeatureLevel.METADATA_0_3));
+        }
+        Answer member = marked(log(0, 0, 9, knows(6, 1), epoch(0, 0), epoch(1, 6)), NONE);
+        Answer cutOff = marked(log(1, 0, 9, knows(6, 0), epoch(0, 0)), NONE);
+        Answer blank = marked(log(2, 0, 0, Knowledge.NONE), NONE);
+
+        assertThat(verdict(member, cutOff, blank))
+                .isEqualTo(elects ? new Elect(member, false) : new Undecidable());
     }
 
     @Test
