@@ -309,16 +309,16 @@ public final class LogComparison {
 
     /**
      * Whether the metadata shows that no leader after this epoch made a late commit: there was no
-     * such leader, or none recorded one (rule 47). The record is incomplete in a cluster that has
-     * run below {@code metadata.version} 7, and for the leader epochs that a restore skips. Only
-     * skipping raises the leader epoch faster than the partition epoch.
+     * such leader, or none recorded one (rule 47). Late commits can be missing in a cluster that
+     * has run below {@code metadata.version} 7, or was restored from a backup since that epoch. A
+     * restore skips leader epochs, so that they outnumber the partition's changes.
      */
     private boolean rulesOutLateCommitsAfter(int epoch) {
         int laterEpochs = partition.leaderEpoch() - epoch;
-        boolean recordIsComplete =
+        boolean lateCommitsRecorded =
                 image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)
                         && laterEpochs <= partition.partitionEpoch();
-        return laterEpochs <= 1 || (recordIsComplete && partition.lateCommitEpoch() <= epoch);
+        return laterEpochs <= 1 || (lateCommitsRecorded && partition.lateCommitEpoch() <= epoch);
     }
 
     /** Whether the election must wait for this replica's report. */

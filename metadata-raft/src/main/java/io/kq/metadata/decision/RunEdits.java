@@ -93,7 +93,7 @@ final class RunEdits {
         int minIsr = topic.minIsr(partition);
         PartitionImage next =
                 new PartitionChange(partition)
-                        .reassign(target, minIsr)
+                        .reassign(target, minIsr, image.cluster())
                         .finishReassignment(minIsr)
                         .elect(BrokerStates.of(image))
                         .build();

@@ -11,7 +11,9 @@ import io.kq.metadata.image.Images;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.image.TopicImage;
+import io.kq.metadata.record.FeatureLevel;
 import io.kq.metadata.record.MetadataRecord;
+import io.kq.metadata.record.MetadataRecord.FeatureLevelChanged;
 import io.kq.metadata.record.MetadataRecord.TopicCreated;
 import io.kq.metadata.record.PartitionState;
 import io.kq.protocol.ErrorCode;
@@ -78,6 +80,25 @@ class ReassignmentDecisionsTest {
         assertThat(moving.leader()).isEqualTo(1);
         assertThat(moving.leaderEpoch()).isEqualTo(5);
         assertThat(moving.targetReplicas()).containsExactly(4, 2, 5);
+    }
+
+    /** Rule 47. A new replica may be an older copy, with other records from an earlier leader. */
+    @Test
+    void growingFromOneReplicaRecordsALateCommit() {
+        MetadataImage old = image(List.of(1), List.of(1), 1);
+        MetadataImage upgraded =
+                with(
+                        old,
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
+        MetadataImage pair =
+                with(
+                        image(List.of(1, 2), List.of(1, 2), 1),
+                        new FeatureLevelChanged(FeatureLevel.METADATA, FeatureLevel.METADATA_0_3));
+
+        assertThat(partition(after(upgraded, to(1, 2, 3))).lateCommitEpoch()).isEqualTo(5);
+        assertThat(partition(after(upgraded, to(2))).lateCommitEpoch()).isEqualTo(5);
+        assertThat(partition(after(pair, to(1, 2, 3))).lateCommitEpoch()).isZero();
+        assertThat(partition(after(old, to(1, 2, 3))).lateCommitEpoch()).isZero();
     }
 
     @Test
