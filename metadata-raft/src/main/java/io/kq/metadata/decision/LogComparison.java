@@ -7,7 +7,7 @@ import io.kq.metadata.image.BrokerImage;
 import io.kq.metadata.image.MetadataImage;
 import io.kq.metadata.image.PartitionImage;
 import io.kq.metadata.record.Capability;
-import io.kq.metadata.record.FeatureLevel;
+import io.kq.metadata.record.ChangedDefault;
 import io.kq.protocol.history.History;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -316,7 +316,7 @@ public final class LogComparison {
     private boolean rulesOutLateCommitsAfter(int epoch) {
         int laterEpochs = partition.leaderEpoch() - epoch;
         boolean lateCommitsRecorded =
-                image.cluster().hasDefaultsOf(FeatureLevel.METADATA_0_3)
+                image.cluster().hasDefault(ChangedDefault.ALL_LATE_COMMITS_RECORDED)
                         && laterEpochs <= partition.partitionEpoch();
         return laterEpochs <= 1 || (lateCommitsRecorded && partition.lateCommitEpoch() <= epoch);
     }

@@ -11,6 +11,10 @@ import io.kq.protocol.backup.ClusterBackup;
  * applies it.
  */
 public enum ChangedDefault {
+    ALL_LATE_COMMITS_RECORDED(
+            FeatureLevel.METADATA_0_3,
+            "After a crash of all nodes and a lost disk, a former leader's uncommitted records"
+                    + " do not force an unclean election."),
     CLIENT_FINDINGS(
             FeatureLevel.METADATA_0_4,
             "Health reports the findings `group_stalled` and `clients_resuming`."),
